@@ -36,15 +36,13 @@ final class EmbeddedJar {
     private static final String CLASS = ".class";
 
     /**
-     * Jars needed only by this tool, or for features that tests cannot enable: multiple masters, databases and
-     * configuration files.
+     * Jars to exclude. They are needed only by this tool, or by features that embedded clusters lack: multiple masters,
+     * databases and configuration files.
      */
     private static final Pattern JARS_LEFT_OUT =
             Pattern.compile("(commons-(codec|compress|io|lang3)|rocksdbjni|ratis|tomlj|antlr4)-.*");
 
-    /**
-     * Native code, class variants that only the JDK's class loaders look up, and protobuf messages for Google services.
-     */
+    /** Jar entries to exclude: native code, multi-release class variants, and protobuf messages for Google services. */
     private static final Pattern LEFT_OUT = Pattern.compile(String.join(
             "|",
             ".*/",
@@ -84,7 +82,7 @@ final class EmbeddedJar {
                 ZipArchiveOutputStream out = new ZipArchiveOutputStream(
                         new BufferedOutputStream(Files.newOutputStream(temporary), 1 << 20))) {
             for (ZipArchiveEntry entry : Collections.list(own.getEntriesInPhysicalOrder())) {
-                // An incremental build sees its own previous output.
+                // Skip entries that an earlier run added, which are present in an incremental build.
                 if (!entry.getName().startsWith(PREFIX)) out.addRawArchiveEntry(entry, own.getRawInputStream(entry));
             }
             program.writeTo(out);

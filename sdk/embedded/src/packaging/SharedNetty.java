@@ -15,7 +15,7 @@ final class SharedNetty {
 
     private SharedNetty() {}
 
-    /** Maps a file name from either copy to its unshaded name. */
+    /** Returns the unshaded name of a file from either copy of Netty. */
     static String name(String file) {
         return file.startsWith(COPY) ? OWN + file.substring(COPY.length()) : file;
     }

@@ -24,9 +24,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Generates the classes for lambdas and method references ahead of time. The JVM normally generates each one on first
- * use, with code that accounts for half of what it compiles in the first seconds; avoiding this saves the servers half
- * a second of CPU time.
+ * Generates the classes for lambdas and method references ahead of time. The JVM normally generates each class on first
+ * use, and that machinery accounts for half of all JIT compilation in the first few seconds; avoiding it saves the
+ * servers half a second of CPU time.
  *
  * <p>Each lambda call site is replaced with a call to {@code of} on a dedicated class, whose interface method invokes
  * the lambda body. Call sites that need more than casting and boxing are left unchanged.
@@ -73,7 +73,10 @@ final class StaticLambdas {
             MethodTypeDesc erased,
             MethodTypeDesc actual,
             DirectMethodHandleDesc code) {
-        /** Returns the element's call site, or empty if it has none that can be precompiled. */
+        /**
+         * Returns the lambda call site for an instruction, or empty if the instruction is not a lambda that can be
+         * precompiled.
+         */
         static Optional<Site> in(CodeElement element) {
             if (!(element instanceof InvokeDynamicInstruction call)) return Optional.empty();
             DirectMethodHandleDesc bootstrap = call.bootstrapMethod();

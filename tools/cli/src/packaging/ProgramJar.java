@@ -26,19 +26,19 @@ import java.util.zip.Inflater;
  * directory next to it. Entries are copied in compressed form, which is ten times faster than recompressing them. The
  * build runs it as {@code java -cp <class path> ProgramJar.java <new jar> <jar of this module>}.
  *
- * <p>When entries share a name, the first on the class path wins, as with a class loader. Only service provider files
- * and license texts are concatenated; the licenses must be redistributed.
+ * <p>When entries share a name, the first one on the class path wins, as with a class loader. The exceptions are
+ * service provider files and license texts, which are concatenated; every license must be redistributed.
  */
 final class ProgramJar {
     private static final Pattern LEFT_OUT = Pattern.compile(String.join(
             "|",
             ".*/", // directories
             "(.*/)?module-info\\.class",
-            // Native code for platforms that servers do not run on; 10 to 20 MB each for RocksDB.
+            // Native libraries for unsupported platforms; RocksDB's are 10 to 20 MB each.
             "librocksdbjni-(linux32|linux-ppc64le|linux-s390x|linux-riscv64|osx-x86_64|win64).*",
             "META-INF/native/.*(windows|osx_x86_64).*",
             "org/jline/nativ/(Windows|FreeBSD|Mac/x86|Linux/(arm/|armv|ppc|x86/)).*",
-            // Messages and services bundled with gRPC.
+            // Unused protobuf messages and services bundled with gRPC.
             "(com/)?google/(api|apps|cloud|geo|logging|longrunning|shopping|type|rpc/context)/.*",
             "io/grpc/(binarylog|channelz)/.*",
             // Netty code for protocols that no server uses, in both the plain and the shaded Netty.
@@ -57,7 +57,10 @@ final class ProgramJar {
     private static final Pattern NATIVE =
             Pattern.compile("(META-INF/native/)?lib(rocksdbjni|io_grpc_netty_shaded_netty_tcnative).*");
 
-    /** Ratis shades gRPC, Netty and Guava. Master traffic uses our own transport, so little of that code is needed. */
+    /**
+     * Matches the Ratis jars, which shade gRPC, Netty and Guava. Masters use Kelp's own Raft transport, so most of that
+     * code is excluded.
+     */
     private static final Pattern RATIS_JAR = Pattern.compile("ratis-.*");
 
     private static final Pattern RATIS_LEFT_OUT = Pattern.compile(String.join(

@@ -11,7 +11,7 @@ import org.apache.hadoop.conf.Configuration;
  * {@code fs.AbstractFileSystem.seaweedfs.impl}.
  */
 public class SeaweedAbstractFileSystem extends KelpAbstractFileSystem {
-    /** Called by Hadoop. */
+    /** Creates the file system. Hadoop calls this constructor by reflection. */
     public SeaweedAbstractFileSystem(URI uri, Configuration configuration) throws IOException, URISyntaxException {
         super(uri, configuration);
     }

@@ -9,8 +9,8 @@ public final class BooleanParameter {
     private BooleanParameter() {}
 
     /**
-     * Returns whether the text parses as true; anything else counts as false. Intended for reads, where a bad value is
-     * harmless.
+     * Returns whether the text parses as true; anything else counts as false. Intended for read-only requests, where an
+     * invalid value is harmless.
      */
     public static boolean isTrue(String text) {
         return switch (text) {
@@ -19,7 +19,7 @@ public final class BooleanParameter {
         };
     }
 
-    /** Returns whether the text parses as false; the empty string does not. */
+    /** Returns whether the text is one of the spellings of false. The empty string is not one of them. */
     public static boolean isFalse(String text) {
         return switch (text) {
             case "0", "f", "F", "FALSE", "false", "False" -> true;

@@ -9,7 +9,7 @@ public final class ByteRanges {
     public static final int MAX_RANGES = 1000;
 
     private static final String UNIT = "bytes=";
-    /** Sentinel for an omitted number. */
+    /** Sentinel for an omitted range start or end. */
     private static final long ABSENT = -1;
 
     private static final long MALFORMED = -2;
@@ -18,15 +18,15 @@ public final class ByteRanges {
 
     /** The result of parsing a {@code Range} header. */
     public sealed interface Requested {
-        /** The whole body: 200. */
+        /** The whole body was requested; respond with 200. */
         record Whole() implements Requested {}
 
-        /** One range: 206. */
+        /** A single range was requested; respond with 206. */
         record One(BodyRange range) implements Requested {}
 
         /**
-         * Multiple ranges in request order, whose total length does not exceed the body: 206
-         * {@code multipart/byteranges}.
+         * Multiple ranges were requested; respond with 206 and {@code multipart/byteranges}. The ranges are in request
+         * order, and their total length does not exceed the body length.
          */
         record Several(List<BodyRange> ranges) implements Requested {
             public Several {
@@ -34,7 +34,7 @@ public final class ByteRanges {
             }
         }
 
-        /** No satisfiable range: 416. */
+        /** No range is satisfiable; respond with 416. */
         record Unsatisfiable() implements Requested {}
     }
 
@@ -68,7 +68,7 @@ public final class ByteRanges {
             long to = first == ABSENT || last == ABSENT ? total : Math.min(last, total - 1) + 1;
             if (from >= to) continue;
             ranges.add(new BodyRange(from, to - from));
-            // Saturates, because the sum of a thousand ranges can overflow.
+            // Saturating addition: the sum of a thousand range lengths can overflow a long.
             sum = sum + to - from < 0 ? Long.MAX_VALUE : sum + to - from;
         }
         if (items == 0 || sum > total || (items > 1 && rules == RangeRules.SINGLE)) return new Requested.Whole();

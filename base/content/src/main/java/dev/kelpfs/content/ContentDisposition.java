@@ -35,8 +35,8 @@ public final class ContentDisposition {
     }
 
     /**
-     * Builds the lookup table of token characters: printable ASCII except spaces and separators. It is consulted for
-     * every character of every file name.
+     * Builds the lookup table of HTTP token characters: printable ASCII except spaces and separators. A table is used
+     * because every character of every file name is checked.
      */
     private static boolean[] tokenCharacters() {
         boolean[] token = new boolean[0x7f];

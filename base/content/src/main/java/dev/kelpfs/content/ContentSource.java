@@ -4,8 +4,8 @@ import dev.kelpfs.http.BodySink;
 import java.io.IOException;
 
 /**
- * Response content that can be sent in full or in part. Not thread-safe; methods may block. The receiver must close it
- * to release buffers, reserved memory and open files.
+ * Response content that can be sent in full or in part. Not thread-safe; methods may block. The owner must close the
+ * source to release its buffers, reserved memory and open files.
  */
 public interface ContentSource extends AutoCloseable {
     /** Returns the total content length. */
@@ -23,8 +23,8 @@ public interface ContentSource extends AutoCloseable {
     }
 
     /**
-     * Reads the whole content into memory, with the same verification as {@link #writeTo}. The caller must check
-     * {@link #bytes} first.
+     * Reads the whole content into memory, with the same verification as {@link #writeTo}. The caller must first check
+     * that {@link #bytes} is small enough.
      */
     default byte[] readAll() throws IOException, InterruptedException {
         return CollectingSink.collect(this, 0, Math.toIntExact(bytes()));

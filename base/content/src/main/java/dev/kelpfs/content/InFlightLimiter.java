@@ -34,7 +34,7 @@ public final class InFlightLimiter {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition decreased = lock.newCondition();
 
-    /** One token per waiting request. This field and the following are guarded by {@code lock}. */
+    /** FIFO queue with one ticket per waiting request. */
     @GuardedBy("lock")
     private final Deque<Object> waiting = new ArrayDeque<>();
 
@@ -63,7 +63,10 @@ public final class InFlightLimiter {
         this.onWait = onWait;
     }
 
-    /** Returns the bytes that a request counts against the limit; a body of unknown length counts as 16 MiB. */
+    /**
+     * Returns the number of bytes that a request is charged against the limit. A body of unknown length is charged 16
+     * MiB.
+     */
     public static long bytesOf(Request request) {
         return request.contentLength() == Request.UNKNOWN_LENGTH ? UNKNOWN_BYTES : request.contentLength();
     }

@@ -128,7 +128,8 @@ public final class RangeResponses {
     }
 
     private Response head(Request request, long total, Consumer<Response> headers) {
-        // S3 describes the range that GET would return; other servers ignore ranges on HEAD.
+        // For HEAD, S3 returns the headers of the range that a GET would return; the other servers ignore the Range
+        // header.
         String range = rules == RangeRules.SINGLE ? range(request, headers) : null;
         return switch (range == null ? new Requested.Whole() : ByteRanges.parse(range, total, rules)) {
             case Requested.One(var one) -> one(one, total, headers).headLength(one.length());
@@ -147,8 +148,8 @@ public final class RangeResponses {
         String version = request.headers().get(HttpHeaderNames.IF_RANGE);
         if (range == null || version == null) return range;
         Response current = withHeaders(OK, headers);
-        // A weak tag only promises semantic equivalence, and a date cannot distinguish the plain representation from
-        // the compressed one.
+        // If-Range needs a strong validator. A weak ETag only promises semantic equivalence, and a date cannot
+        // distinguish the uncompressed representation from the compressed one.
         boolean variesByEncoding = current.header(HttpHeaderNames.VARY)
                 .filter(HttpHeaderNames.ACCEPT_ENCODING::contentEqualsIgnoreCase)
                 .isPresent();

@@ -7,7 +7,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Content that is throttled to a given rate and sent in small pieces to avoid bursts. */
+/** Content that is throttled to a given rate and sent in small writes to avoid bursts. */
 public final class RateLimitedContent implements ContentSource {
     private final ContentSource content;
     private final ByteRate rate;
@@ -42,7 +42,10 @@ public final class RateLimitedContent implements ContentSource {
         content.close();
     }
 
-    /** Throttling sink. Does not accept file transfers, which would be sent in a single burst. */
+    /**
+     * A sink that throttles writes. It does not support zero-copy file transfers, which would be sent in a single
+     * burst.
+     */
     private final class Paced implements BodySink {
         private final BodySink sink;
 

@@ -8,8 +8,8 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 
 /**
- * A bytes-per-second rate limiter shared by all calling threads. Each call waits until the preceding bytes have been
- * paid for. Idle time does not accumulate as burst credit. Thread-safe.
+ * A bytes-per-second rate limiter shared by all calling threads. Each call waits until the transfer time of all
+ * previously acquired bytes has elapsed. Idle time does not accumulate as burst credit. Thread-safe.
  */
 public final class ByteRate {
     private final long bytesPerSecond;

@@ -16,7 +16,7 @@ public record CollectionName(String text) implements Comparable<CollectionName> 
     private static final int SHOWN_CHARS = 40;
 
     public CollectionName {
-        // Skip encoding for short names: one char is at most 3 bytes of UTF-8.
+        // Short names cannot exceed the limit (a char encodes to at most 3 UTF-8 bytes), so skip encoding them.
         if (text.length() > MAX_BYTES / 3
                 && (text.length() > MAX_BYTES || text.getBytes(StandardCharsets.UTF_8).length > MAX_BYTES)) {
             throw new IllegalArgumentException("collection name exceeds " + MAX_BYTES + " bytes: \""

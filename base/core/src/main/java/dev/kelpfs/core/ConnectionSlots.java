@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A server's connection slots. A single address may hold at most three quarters of them, so that one host cannot starve
- * all others. Thread-safe.
+ * Limits the number of concurrent connections to a server. A single client address may hold at most three quarters of
+ * the slots, so that one host cannot starve all others. Thread-safe.
  */
 public final class ConnectionSlots {
     private final int maxConnections;
@@ -19,7 +19,7 @@ public final class ConnectionSlots {
     private int taken;
 
     /**
-     * Creates the slots.
+     * Creates a connection limiter.
      *
      * @param maxConnections maximum number of concurrent connections
      */

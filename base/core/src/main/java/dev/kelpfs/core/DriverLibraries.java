@@ -10,8 +10,8 @@ import java.util.ServiceLoader;
 import java.util.function.Predicate;
 
 /**
- * Client libraries that only some processes need, such as database drivers: the jars in the {@code drivers} directory
- * next to the application jar. They are kept separate so that processes that do not need them never load them.
+ * Loads optional client libraries, such as database drivers, from the jars in the {@code drivers} directory next to the
+ * application jar. They are kept off the class path so that only the processes that need them load them.
  */
 public final class DriverLibraries {
     /** User-facing advice for a missing library. */

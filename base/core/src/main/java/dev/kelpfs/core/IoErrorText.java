@@ -11,8 +11,8 @@ import java.nio.file.NotDirectoryException;
 import java.util.Objects;
 
 /**
- * Formats I/O errors for users. The message of a file system exception is often just the path; the reason is only
- * conveyed by its type.
+ * Formats I/O errors for users. The message of a {@code FileSystemException} is often just the path, so the reason has
+ * to be derived from the exception type.
  */
 public final class IoErrorText {
     private IoErrorText() {}

@@ -2,7 +2,7 @@ package dev.kelpfs.core;
 
 /** Kelp's protocol and release versions. */
 public final class KelpVersion {
-    /** The SeaweedFS version that Kelp is compatible with; read by clients and dashboards. */
+    /** The SeaweedFS version that Kelp is compatible with. Reported to clients and dashboards. */
     public static final String PROTOCOL = "4.44";
 
     /** Maximum volume size in this build: index entries store 4-byte offsets in 8-byte units. */

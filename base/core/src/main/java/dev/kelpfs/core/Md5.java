@@ -5,7 +5,7 @@ import java.security.NoSuchAlgorithmException;
 
 /** MD5, which the protocols use as a checksum rather than for security. Thread-safe. */
 public final class Md5 {
-    /** Prototype that is never updated. Cloning it is cheaper than a security provider lookup. */
+    /** Prototype digest that is only ever cloned, because cloning is cheaper than a security provider lookup. */
     private static final MessageDigest EMPTY = fromProvider();
 
     private Md5() {}

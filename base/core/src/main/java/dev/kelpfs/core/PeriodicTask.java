@@ -10,7 +10,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs an action repeatedly on a dedicated thread, with a delay between runs, until closed. Closing interrupts the
- * action. A failure is logged once until the action succeeds again, and does not affect the schedule. Thread-safe.
+ * action. Only the first of consecutive failures is logged, and failures do not affect the schedule. Thread-safe.
  */
 public final class PeriodicTask implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
@@ -28,13 +28,13 @@ public final class PeriodicTask implements AutoCloseable {
     private final Action action;
     private final Thread thread;
     private volatile boolean isClosed;
-    /** This field and the next are guarded by {@code this}. */
+    /** True while the thread is sleeping between runs. */
     @GuardedBy("this")
     private boolean isSleeping;
 
     @GuardedBy("this")
     private boolean interruptsAction = true;
-    /** Confined to the task's thread. */
+    /** True if the previous run failed. Confined to the task's thread. */
     private boolean isFailing;
 
     private boolean runsImmediately;
@@ -61,16 +61,16 @@ public final class PeriodicTask implements AutoCloseable {
     }
 
     /**
-     * Lets the last run finish instead of interrupting it; a long-running action must poll {@link #isClosed}. Use this
-     * for disk I/O, where an interrupt may close a file that other threads are using. Must be called before the task is
-     * started.
+     * Makes shutdown wait for a run in progress instead of interrupting it; a long-running action must poll
+     * {@link #isClosed}. Use this for disk I/O, where an interrupt may close a file that other threads are using. Must
+     * be called before the task is started.
      */
     public synchronized PeriodicTask withoutInterrupts() {
         interruptsAction = false;
         return this;
     }
 
-    /** Starts the task; the first run follows the first delay. */
+    /** Starts the task. The action first runs after one delay has elapsed. */
     public PeriodicTask start() {
         thread.start();
         return this;
@@ -114,7 +114,8 @@ public final class PeriodicTask implements AutoCloseable {
         } catch (IOException failed) {
             if (shouldLogFailure()) LOG.error("{} failed, will retry: {}", description, failed.getMessage());
         } catch (RuntimeException | Error bug) {
-            // Not even an Error, such as a stack overflow on one pathological directory, may kill the task permanently.
+            // Catch Errors too: a stack overflow on one pathological directory, for example, must not kill the task
+            // permanently.
             if (shouldLogFailure()) LOG.error("{} failed, will retry", description, bug);
         }
     }

@@ -1,7 +1,8 @@
 package dev.kelpfs.core;
 
 /**
- * Marks an exception that signals a rejected request. Data stored for the request is unreferenced and can be deleted.
+ * Marker for exceptions that signal a rejected request. Any data already uploaded for the request is unreferenced and
+ * can be deleted.
  */
 public interface Rejection {
     /** Returns whether the request is known to have changed nothing. */

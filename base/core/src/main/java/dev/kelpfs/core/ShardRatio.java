@@ -30,10 +30,10 @@ public record ShardRatio(int data, int parity) {
     }
 
     /**
-     * Parses a ratio for new encodings, such as {@code 10+4}. The total is limited to 14 shards, the count that a
-     * master assumes when it serves a volume from its shards before learning the ratio.
+     * Parses the ratio to use for newly encoded volumes, such as {@code 10+4}. The total is limited to 14 shards,
+     * because a master assumes that count until it learns a volume's actual ratio.
      *
-     * @throws IllegalArgumentException if the text is not such a ratio
+     * @throws IllegalArgumentException if the text is not a valid ratio
      */
     public static ShardRatio parse(String text) {
         Matcher numbers = TEXT.matcher(text);

@@ -18,8 +18,8 @@ import java.util.OptionalLong;
  */
 public record VolumeDigest(long files, long hash, OptionalLong dataHash) {
     /**
-     * Number of groups that files are partitioned into by key. Each group has a separate data hash, so diverged
-     * replicas only need to compare the files in mismatching groups.
+     * Number of hash buckets (groups) into which files are partitioned by key. Each group has its own data hash, so
+     * diverged replicas only need to compare the files in groups whose hashes differ.
      */
     public static final int GROUPS = 64;
 
@@ -28,8 +28,8 @@ public record VolumeDigest(long files, long hash, OptionalLong dataHash) {
     private static final int SHIFT = 33;
 
     /**
-     * Returns one file's contribution to a hash: the MurmurHash3 finalizer applied to the key, then again to the result
-     * plus the number.
+     * Returns one file's contribution to a hash: {@code mix(mix(key) + number)}, where {@code mix} is the MurmurHash3
+     * finalizer.
      *
      * @param number the body length for {@code hash}, or the data checksum for {@code dataHash}
      */
@@ -37,12 +37,15 @@ public record VolumeDigest(long files, long hash, OptionalLong dataHash) {
         return mix(mix(keyBits) + number);
     }
 
-    /** Returns the zero-based group of a file. */
+    /** Returns the index of the group that a key belongs to. */
     public static int group(long keyBits) {
         return (int) mix(keyBits) & GROUPS - 1;
     }
 
-    /** Returns whether replicas with these digests hold the same files. Data hashes are compared only where known. */
+    /**
+     * Returns whether replicas with these digests hold the same files. Unknown data hashes are left out of the
+     * comparison.
+     */
     public static boolean areEqual(Collection<VolumeDigest> replicas) {
         return replicas.stream()
                                 .map(replica -> new VolumeDigest(replica.files, replica.hash, OptionalLong.empty()))

@@ -17,7 +17,7 @@ public final class XmlText {
                 case '<' -> out.append("&lt;");
                 case '>' -> out.append("&gt;");
                 case '"' -> out.append("&quot;");
-                // Parsers normalize these to spaces or newlines unless they are escaped.
+                // XML parsers normalize tabs and line breaks unless they are escaped.
                 case '\t', '\n', '\r' -> out.append("&#").append((int) c).append(';');
                 default -> out.append(c < ' ' || c == '\uFFFE' || c == '\uFFFF' ? '\uFFFD' : c);
             }

@@ -108,11 +108,11 @@ public interface Disk {
 
     /**
      * Locks a file until the lock is closed or the process exits. Creates the file if necessary and writes
-     * {@code owner} to it, which other processes report when they find it locked. No other code in this process may
-     * open the file in the meantime, because closing it would release the lock.
+     * {@code owner} to it, so that other processes can report who holds the lock. No other code in this process may
+     * open the file while it is locked, because closing any descriptor for the file releases the lock.
      *
-     * @throws LockHeldException if another process, or another holder in this one, has the lock; carries the holder's
-     *     description
+     * @throws LockHeldException if the lock is already held, by this or another process; the exception includes the
+     *     holder's description
      */
     DiskLock lock(Path path, String owner) throws IOException;
 }

@@ -88,8 +88,8 @@ public interface DiskFile extends Closeable {
     void truncate(long size) throws IOException;
 
     /**
-     * Makes the content and length durable. After a failure the on-disk state is unknown. Do not retry for the same
-     * data: a second call may succeed even though the data was lost.
+     * Flushes the file's content and length to stable storage. After a failure the on-disk state is unknown. Do not
+     * retry a failed sync: the second call may succeed even though the data was lost.
      */
     void sync() throws IOException;
 

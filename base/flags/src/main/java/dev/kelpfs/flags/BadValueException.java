@@ -1,6 +1,9 @@
 package dev.kelpfs.flags;
 
-/** Thrown when a value is invalid for its flag's type. The message is the reason, to be appended to an error line. */
+/**
+ * Thrown when a value is invalid for its flag's type. The message contains only the reason; the caller appends it to
+ * the full error message.
+ */
 final class BadValueException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -33,11 +33,11 @@ public final class CommandLine {
     }
 
     /**
-     * Parses global flags. They may come from an options file that is only named after the sub-command, because one
-     * file can hold both kinds of flags.
+     * Parses the global flags. These may also come from the sub-command's options file, because one file can hold both
+     * global and sub-command flags.
      *
-     * @param subcommandOptionsFile the file named after the sub-command; used if neither these arguments nor the
-     *     environment name one
+     * @param subcommandOptionsFile the {@code -options} value that follows the sub-command; used if neither these
+     *     arguments nor the environment specify an options file
      */
     public ParseResult read(List<String> arguments, Optional<String> subcommandOptionsFile) {
         try {

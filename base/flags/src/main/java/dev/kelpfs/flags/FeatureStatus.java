@@ -2,28 +2,27 @@ package dev.kelpfs.flags;
 
 /** The support status of a flag's feature. */
 public sealed interface FeatureStatus {
-    /** The value is used. */
+    /** The feature is supported, and the flag takes effect. */
     record Supported() implements FeatureStatus {}
 
     /**
      * The flag is accepted for compatibility but has no effect yet. Setting it logs a message at startup.
      *
-     * @param what the missing feature and the fallback behavior, phrased as the end of a sentence
+     * @param what describes the missing feature and the fallback behavior; appended to the log message
      */
     record Ignored(String what) implements FeatureStatus {}
 
     /**
      * The flag is accepted for compatibility, but Kelp does not need it. Setting it logs a message.
      *
-     * @param why the behavior that applies regardless of the value, as a sentence with no leading capital or final
-     *     period
+     * @param why describes what Kelp does regardless of the value; a lower-case clause without a final period
      */
     record Unneeded(String why) implements FeatureStatus {}
 
     /**
      * The flag enables a security feature that is not supported yet; setting it prevents startup.
      *
-     * @param what the missing feature and the alternative, phrased as the end of a sentence
+     * @param what describes the missing feature and the alternative; appended to the error message
      */
     record Rejected(String what) implements FeatureStatus {}
 }

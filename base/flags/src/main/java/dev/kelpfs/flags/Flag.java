@@ -49,7 +49,7 @@ public record Flag(
     }
 
     /**
-     * Returns a copy that is accepted but not supported yet.
+     * Returns a copy of this flag that is accepted but not supported yet.
      *
      * @param what the missing feature, as a noun phrase for the startup message
      */
@@ -58,16 +58,16 @@ public record Flag(
     }
 
     /**
-     * Returns a copy that is accepted but has no effect.
+     * Returns a copy of this flag that is accepted but has no effect.
      *
-     * @param why the behavior that applies regardless of the value
+     * @param why describes what Kelp does regardless of the value
      */
     public Flag unneeded(String why) {
         return new Flag(name, type, defaultText, help, new FeatureStatus.Unneeded(why), secrecy);
     }
 
     /**
-     * Returns a copy for an unsupported feature; setting it prevents startup.
+     * Returns a copy of this flag that prevents startup if set, because its feature is unsupported.
      *
      * @param what the missing feature, as a noun phrase for the error message
      */

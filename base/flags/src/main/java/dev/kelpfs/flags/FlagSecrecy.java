@@ -2,10 +2,13 @@ package dev.kelpfs.flags;
 
 /** Controls whether a server exposes a flag's value to administrators. */
 public enum FlagSecrecy {
-    /** Not classified. The value is exposed; a test fails if the flag's name suggests a secret. */
+    /**
+     * Not explicitly classified, so the value is exposed. A test fails if such a flag has a name that suggests a
+     * secret.
+     */
     UNDECIDED,
     /** Exposed even though the name suggests a secret, because the value is only a file name or a number. */
     OPEN,
-    /** Redacted: only the fact that it is set is exposed. */
+    /** The value is redacted; administrators only see whether the flag is set. */
     SECRET
 }

@@ -21,7 +21,7 @@ public enum FlagType {
         this.word = word;
     }
 
-    /** Returns the type name shown in usage output, or the empty string for a switch. */
+    /** Returns the type name shown in usage output, or the empty string for a boolean flag. */
     String word() {
         return word;
     }

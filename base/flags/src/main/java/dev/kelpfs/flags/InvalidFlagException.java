@@ -3,7 +3,10 @@ package dev.kelpfs.flags;
 import java.util.List;
 import java.util.Optional;
 
-/** A command-line error: SeaweedFS's message, followed by an explanation. Never escapes this package. */
+/**
+ * A command-line error, consisting of SeaweedFS's message followed by an explanation. Never thrown outside this
+ * package.
+ */
 final class InvalidFlagException extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -9,7 +9,7 @@ import java.util.Optional;
  * value, one leading dash is stripped from the key, and {@code #} starts a comment line.
  */
 final class OptionsFile {
-    /** One setting. A key without a value enables a switch. */
+    /** One setting. A key without a value sets a boolean flag to true. */
     record Line(String key, Optional<String> value) {}
 
     private OptionsFile() {}

@@ -12,7 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A bounded queue between the event loop, which adds pieces of a body, and the single thread that reads them. */
+/** A bounded queue between the event loop, which adds body fragments, and the single thread that reads them. */
 public final class BodyQueue implements BodyReader {
     private final int windowBytes;
     private final BufferBudget budget;
@@ -46,15 +46,15 @@ public final class BodyQueue implements BodyReader {
     /**
      * Creates a queue.
      *
-     * @param onDemand called by the reader before it first blocks; no pieces need to be added until then
-     * @param onSpace called by the reader when a full queue has space again
+     * @param onDemand called on the reader's thread before it first blocks; the producer need not add data until then
+     * @param onSpace called on the reader's thread when a full queue has space again
      */
     public BodyQueue(int windowBytes, Runnable onDemand, Runnable onSpace) {
         this(windowBytes, new BufferBudget(Long.MAX_VALUE), onDemand, onSpace);
     }
 
     /**
-     * Creates a queue that counts against a budget.
+     * Creates a queue whose buffered bytes are charged to a memory budget.
      *
      * @param budget the memory budget shared by all connections
      */
@@ -66,7 +66,7 @@ public final class BodyQueue implements BodyReader {
     }
 
     /**
-     * Adds a piece and takes ownership of it.
+     * Adds a body fragment and takes ownership of the buffer.
      *
      * @return whether there is space for more; if not, {@code onSpace} will be called later
      */
@@ -90,7 +90,7 @@ public final class BodyQueue implements BodyReader {
         }
     }
 
-    /** Marks the end of the body, after the last piece. */
+    /** Marks the end of the body. Called after the last fragment has been added. */
     public void complete() {
         lock.lock();
         try {
@@ -102,7 +102,7 @@ public final class BodyQueue implements BodyReader {
     }
 
     /**
-     * Fails the body and discards queued pieces, so that a truncated body cannot be mistaken for a complete one.
+     * Fails the body and discards the queued data, so that a truncated body cannot be mistaken for a complete one.
      *
      * @param cause creates the exception thrown to the reader
      */
@@ -118,7 +118,7 @@ public final class BodyQueue implements BodyReader {
         }
     }
 
-    /** Releases queued pieces at the end of the exchange. */
+    /** Releases the queued buffers at the end of the exchange. */
     public void close() {
         lock.lock();
         try {
@@ -151,7 +151,7 @@ public final class BodyQueue implements BodyReader {
     }
 
     /**
-     * Waits for a piece.
+     * Blocks until data is available.
      *
      * @return false at the end of the body
      */

@@ -25,8 +25,8 @@ public interface BodySink {
     }
 
     /**
-     * Sends a file region using zero-copy I/O. The sink releases it, even on failure. File regions use no memory, so a
-     * larger window applies to them.
+     * Sends a file region using zero-copy I/O. The sink releases the region, even on failure. File regions occupy no
+     * buffer memory, so they are subject to a larger flow-control window.
      */
     default void write(FileBytes source) throws IOException, InterruptedException {
         source.release();

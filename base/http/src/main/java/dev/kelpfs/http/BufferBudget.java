@@ -3,8 +3,8 @@ package dev.kelpfs.http;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the total memory used by body buffers across all connections. Above the limit, each connection may hold only
- * one small piece, so that many slow clients cannot exhaust the process's memory. Thread-safe.
+ * Limits the total memory used by body buffers across all connections. While the limit is exceeded, each connection may
+ * buffer only {@link #SMALL_BYTES}, so that many slow clients cannot exhaust the process's memory. Thread-safe.
  */
 final class BufferBudget {
     /** Per-connection buffer size while the limit is exceeded. */

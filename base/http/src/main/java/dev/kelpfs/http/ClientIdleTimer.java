@@ -1,8 +1,8 @@
 package dev.kelpfs.http;
 
 /**
- * Decides whether a connection has waited too long for its client. Does no I/O: it periodically receives a snapshot of
- * the connection and the current time, and keeps only the state needed for comparison. Confined to one thread.
+ * Detects client timeouts on a connection by comparing periodic snapshots of the connection's state. Does no I/O.
+ * Confined to one thread.
  */
 final class ClientIdleTimer {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -43,11 +43,11 @@ final class ClientIdleTimer {
 
     private Snapshot last = new Snapshot(Waiting.HANDLER, -1, -1, 0);
     private long lastAt;
-    /** Start time of the current wait phase of the current request. */
+    /** Time at which the current request entered its current {@link Waiting} state. */
     private long phaseSince;
-    /** Time when the last byte was received, or when input was last not expected. */
+    /** Start of the current period in which input was expected but none arrived. */
     private long silentSince;
-    /** Time when the client last consumed output, or when none was last pending. */
+    /** Start of the current period in which output was pending but the client read none of it. */
     private long stalledSince;
     /** Time spent waiting for the current request's body, and the byte count when that wait began. */
     private long bodyWaitedNanos;

@@ -27,9 +27,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A client connection. Takes one request at a time from the decoder, dispatches it to a handler, sends the response,
- * and closes when necessary. All fields and methods are confined to the event loop unless noted otherwise.
+ * and closes the connection when necessary. All fields and methods are confined to the event loop unless noted
+ * otherwise.
  *
- * <p>Invariants: at most one exchange is current; the decoder runs only if there is a consumer for its next output; no
+ * <p>Invariants: at most one exchange is active; the decoder runs only if there is a consumer for its next output; no
  * handler is called after {@code closing} is set.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
@@ -97,7 +98,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return context.alloc();
     }
 
-    /** Returns whether this socket supports zero-copy file transfers, which TLS rules out. Thread-safe. */
+    /** Returns whether this socket supports zero-copy file transfers. TLS connections do not. Thread-safe. */
     boolean sendsFiles() {
         return context.channel() instanceof UnixChannel && context.pipeline().first() == decoder;
     }
@@ -131,7 +132,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         context = added;
         loopState.add(this);
         added.channel().closeFuture().addListener(closed -> loopState.remove(this));
-        // The channel caches each address on first access, so that it remains available after close.
+        // Netty caches each address on first access. Read both now so that they remain available after the channel
+        // closes.
         added.channel().remoteAddress();
         added.channel().localAddress();
     }
@@ -189,7 +191,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         ctx.close();
     }
 
-    /** Buffers the whole body and passes it to {@code then}; see {@link Exchange#collect}. */
+    /** Buffers the whole body and passes it to {@code callback}; see {@link Exchange#collect}. */
     void collect(HttpExchange exchange, int maxBytes, Consumer<ByteBuf> then) {
         if (current != exchange) return;
         if (body.isComplete()) {
@@ -352,8 +354,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         current = exchange;
         responseSent = false;
-        // No handler reads an empty body, but clients such as boto3 still wait for 100 Continue and would mistake the
-        // next response for this one.
+        // Send 100 Continue even for an empty body. Clients such as boto3 wait for it, and would otherwise attribute
+        // the next response to this request.
         if (body.isComplete()) sendContinue();
         try {
             long max = serverContext.options().limits().maxBodyBytes();
@@ -410,7 +412,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Fails the current body, because the remainder will not arrive or cannot be accepted. */
+    /** Fails the current request body, because the rest of it will not arrive or cannot be accepted. */
     private void abort(RequestBodyException cause) {
         HttpExchange exchange = current;
         if (exchange == null) return;
@@ -419,7 +421,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
         else if (collecting) exchange.failUnlessResponded(cause);
     }
 
-    /** Ends the exchange once the response is sent and the body fully received, then starts the next one. */
+    /**
+     * Ends the exchange once the response is sent and the request body is fully received, then moves on to the next
+     * request.
+     */
     private void advance() {
         if (body.isComplete()) {
             HttpExchange exchange = current;

@@ -18,7 +18,7 @@ public final class CrossSiteRequests {
     /**
      * Rejects a cross-origin request that uses an unsafe method.
      *
-     * @param allowedOrigins matches the origins that may make changes
+     * @param allowedOrigins matches the origins that may send mutating requests
      */
     static void check(Request request, Predicate<String> allowedOrigins) {
         HttpMethod method = request.method();
@@ -28,7 +28,7 @@ public final class CrossSiteRequests {
     }
 
     /**
-     * Wraps a handler that mutates state for any method, including GET, which links and images on other sites can
+     * Adds CSRF protection to a handler that mutates state even on GET, which a link or image on another site could
      * trigger.
      */
     public static EventLoopHandler guard(EventLoopHandler handler) {

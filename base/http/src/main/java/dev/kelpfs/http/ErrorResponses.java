@@ -3,8 +3,8 @@ package dev.kelpfs.http;
 import dev.kelpfs.core.json.JsonText;
 
 /**
- * Converts failures to responses. May be called on any thread. Requests with a malformed head never reach it: the
- * server responds to those in plain text and closes the connection.
+ * Converts failures to responses. May be called on any thread. It is not used for a malformed request line or headers:
+ * the server responds to those in plain text and closes the connection.
  */
 @FunctionalInterface
 public interface ErrorResponses {

@@ -9,18 +9,19 @@ import java.util.function.Consumer;
 /**
  * A request and its response. The next request on the same connection waits until the response is sent.
  *
- * <p>{@link #collect} and {@link #offload} must be called on the event loop, at most one of them per stage.
- * {@link #respond}, {@link #fail} and {@link #later} may be called from any thread; exactly one of the first two must
- * be called, exactly once. If the client disconnects first, the response is dropped.
+ * <p>{@link #collect} and {@link #offload} must be called on the event loop, and each handler or callback may call at
+ * most one of them. {@link #respond}, {@link #fail} and {@link #later} may be called from any thread. Every exchange
+ * must be completed by exactly one call to {@code respond} or {@code fail}. If the client disconnects first, the
+ * response is dropped.
  */
 public interface Exchange {
     Request request();
 
     /**
-     * Buffers the whole body and passes it to {@code then} on the event loop, immediately if it has already arrived.
-     * The exchange owns the buffer, which is valid until the response is submitted; call {@code retain()} to keep it
-     * longer. A body larger than {@code maxBytes} yields 413, and {@code then} is never called for a truncated body.
-     * Exceptions from {@code then} are handled by the {@link ErrorResponses}.
+     * Buffers the whole body and passes it to {@code callback} on the event loop, immediately if it has already
+     * arrived. The exchange owns the buffer, which is valid until the response is submitted; call {@code retain()} to
+     * keep it longer. A body larger than {@code maxBytes} yields 413, and the callback is never invoked for a truncated
+     * body. Exceptions from the callback are handled by the {@link ErrorResponses}.
      */
     void collect(int maxBytes, Consumer<ByteBuf> then);
 
@@ -32,19 +33,19 @@ public interface Exchange {
     void later(Runnable work);
 
     /**
-     * Continues with a handler on a virtual thread. The handler can stream the body, even if it has already been
-     * collected.
+     * Hands the exchange off to a blocking handler on a virtual thread. The handler can stream the body, even if it has
+     * already been collected.
      */
     void offload(BlockingHandler handler);
 
     /**
-     * Continues on {@code pool}. The body is only available if it has already been collected. Responds with 503 if the
-     * pool rejects the task.
+     * Hands the exchange off to a task on {@code pool}. The body is only available if it has already been collected.
+     * Responds with 503 if the pool rejects the task.
      */
     void offload(Executor pool, Callable<Response> work);
 
     /**
-     * Sends the response. The server always releases its buffers.
+     * Sends the response. The server releases the response's buffers, even on failure.
      *
      * @throws IllegalStateException if a response was already sent
      */
@@ -54,7 +55,7 @@ public interface Exchange {
     void fail(Throwable failure);
 
     /**
-     * Accepts the client's {@code Upgrade} to {@code protocol}. From then on, the connection carries short numbered
+     * Accepts the client's {@code Upgrade} to {@code protocol}. From then on, the connection carries short multiplexed
      * messages ({@link MessageChannel}), which {@code handler} serves. Must be called on the event loop, for a request
      * without a body.
      *
@@ -75,6 +76,6 @@ public interface Exchange {
      */
     boolean shouldStreamRequest();
 
-    /** Returns the allocator for pooled direct buffers, which is cheapest to use on this event loop. */
+    /** Returns the allocator for pooled direct buffers. Allocation is cheapest on this connection's event loop. */
     ByteBufAllocator allocator();
 }

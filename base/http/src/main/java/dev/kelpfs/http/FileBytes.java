@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * A file region that the kernel can send to a socket without copying. Its methods run on an event loop, which must not
- * block on disk I/O, so read the bytes shortly beforehand to bring them into the page cache.
+ * block on disk I/O, so the producer should first read the region into the page cache.
  */
 public interface FileBytes {
     /** Returns the number of bytes, at least 1. */

@@ -19,8 +19,8 @@ public class HttpException extends RuntimeException implements Rejection {
      * @param status the HTTP status, from 400 to 599
      */
     public HttpException(int status, String message) {
-        // No stack trace: this is a normal outcome, and an attacker must not be able to make the server spend time on
-        // traces.
+        // Skip the stack trace: this is an expected outcome, and capturing traces would let an attacker waste server
+        // CPU.
         super(message, null, false, false);
         if (status < FIRST_ERROR || status > LAST_ERROR) {
             throw new IllegalArgumentException("error status must be between 400 and 599, got " + status);

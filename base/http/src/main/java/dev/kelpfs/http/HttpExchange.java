@@ -22,8 +22,8 @@ final class HttpExchange implements Exchange {
     private final long startNanos;
     private final boolean keepAliveWanted;
     private final AtomicBoolean replied = new AtomicBoolean();
-    // Confined to the event loop, except that collected is also accessed by a thread dropping a response after the loop
-    // has stopped.
+    // These fields are confined to the event loop. The one exception is that another thread may release the collected
+    // body after the loop has stopped.
     private @Nullable ByteBuf collected;
     private @Nullable StreamedResponse stream;
 
@@ -116,7 +116,10 @@ final class HttpExchange implements Exchange {
         }
     }
 
-    /** Sends a response, possibly replacing one that failed before its first byte. */
+    /**
+     * Sends a response from any thread. Also used to send an error in place of a streamed response that failed before
+     * writing its first byte.
+     */
     void deliver(Response response) {
         if (connection.loop().inEventLoop()) {
             connection.send(this, response);
@@ -209,7 +212,7 @@ final class HttpExchange implements Exchange {
         }
         if (response.responseBody() instanceof ResponseBody.Stream body && ResponseWriter.sendsBody(this, response)) {
             if (!replied.compareAndSet(false, true)) throw new IllegalStateException("response already sent");
-            // This virtual thread may block, so it writes the body itself.
+            // Already on a virtual thread that may block, so write the body here.
             new StreamedResponse(connection, this, response, body).run();
         } else {
             respond(response);

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HttpRuntime implements AutoCloseable {
     private static final int PAGE_BYTES = 8 << 10;
-    /** Selects 1 MiB chunks, so that an idle arena retains little memory. */
+    /** Netty allocator order for 1 MiB chunks, which keeps the memory retained by an idle arena small. */
     private static final int CHUNK_ORDER = 7;
     /** Number of released buffers per size class that an event loop caches for reuse. */
     private static final int SMALL_CACHED = 256;
@@ -41,8 +41,8 @@ public final class HttpRuntime implements AutoCloseable {
     private static final int CLOSE_SECONDS = 5;
 
     /**
-     * Memory budget for streamed request bodies, and separately for responses: each is an eighth of a server's direct
-     * memory.
+     * Memory budget for streamed request bodies; streamed responses have a separate budget of the same size. Each is an
+     * eighth of a server's direct memory.
      */
     private static final long WINDOW_BYTES = 64 << 20;
 

@@ -40,9 +40,9 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server that listens on all configured addresses. An address that this host does not have (for example,
-     * with IPv6 disabled) is skipped if another in the same list works, as is an optional address that is already in
-     * use.
+     * Starts a server that listens on all configured addresses. An address that is unavailable on this host (for
+     * example, because IPv6 is disabled) is skipped as long as another address can be bound. An optional address that
+     * is already in use is also skipped.
      *
      * @throws IOException if an address cannot be bound; the message includes the address
      */
@@ -78,7 +78,7 @@ public final class HttpServer implements AutoCloseable {
         return server;
     }
 
-    /** Returns the bound port, even if the options specified 0. */
+    /** Returns the bound port, which is the assigned ephemeral port if the options specified 0. */
     public int port() {
         return portOf(listeners.get(0));
     }

@@ -9,10 +9,10 @@ import java.util.function.Predicate;
 /**
  * HTTP server options.
  *
- * @param addresses the addresses to listen on (see {@link ListenAddresses}); if the first has port 0, all use the port
- *     assigned to it
- * @param additionalAddresses optional addresses; if one is in use, the server logs it and starts without it. Port 0
- *     works as above
+ * @param addresses the addresses to listen on (see {@link ListenAddresses}); if the first address has port 0, they all
+ *     share the ephemeral port assigned to it
+ * @param additionalAddresses optional addresses; one that is already in use is logged and skipped. Port 0 is handled as
+ *     for {@code addresses}
  * @param errors converts failures to responses
  * @param observer notified of every exchange
  * @param tls the TLS settings, or empty for plaintext

@@ -65,7 +65,7 @@ final class IncomingBody {
         return mode == Mode.UNDECIDED;
     }
 
-    /** Returns whether the next piece can be accepted now. */
+    /** Returns whether more body data can be accepted now. */
     boolean wantsBytes() {
         return switch (mode) {
             case COMPLETE, UNDECIDED -> false;
@@ -99,8 +99,8 @@ final class IncomingBody {
     }
 
     /**
-     * Returns whether a body of this length counts against the budget. Smaller ones cost little more than the
-     * connection itself.
+     * Returns whether a body of this length is charged to the memory budget. Small bodies are exempt, because they use
+     * little more memory than the connection itself.
      */
     static boolean counts(long declaredBytes) {
         return declaredBytes < 0 || declaredBytes > UNCOUNTED_BYTES;
@@ -134,7 +134,7 @@ final class IncomingBody {
         TOO_MUCH_DISCARDED
     }
 
-    /** Accepts a piece and takes ownership of it. */
+    /** Accepts a body fragment and takes ownership of the buffer. */
     Accepted accept(ByteBuf piece, ByteBufAllocator allocator, long maxBodyBytes, int drainBytes) {
         int bytes = piece.readableBytes();
         receivedBytes += bytes;
@@ -157,9 +157,9 @@ final class IncomingBody {
     }
 
     /**
-     * Completes the body after its last piece.
+     * Completes the body after its last fragment.
      *
-     * @return the callback for the collected body, if any
+     * @return the callback that is waiting for the collected body, or null if there is none
      */
     @Nullable
     Consumer<ByteBuf> end() {
@@ -217,7 +217,8 @@ final class IncomingBody {
             return;
         }
         if (collected == null) {
-            // Grow the buffer as bytes arrive, so that a large Content-Length alone uses no memory.
+            // Grow the buffer as bytes arrive, so that a client cannot tie up memory just by declaring a large
+            // Content-Length.
             int likely =
                     declaredBytes < 0 ? piece.readableBytes() : (int) Math.min(declaredBytes, INITIAL_BUFFER_BYTES);
             collected = allocator.buffer(likely, maxCollectBytes);

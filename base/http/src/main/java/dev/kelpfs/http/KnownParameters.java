@@ -34,7 +34,8 @@ public final class KnownParameters {
     /**
      * Validates a query.
      *
-     * @return the problem and how to fix it, or empty if every known parameter has a single unambiguous value
+     * @return a message that describes the problem and how to fix it, or empty if every known parameter has a single
+     *     unambiguous value
      */
     public Optional<String> fault(Query query) {
         if (query.isEmpty()) return Optional.empty();
@@ -63,7 +64,7 @@ public final class KnownParameters {
     /**
      * Validates the query of a mutating request.
      *
-     * @throws HttpException 400 if the query has a {@linkplain #fault fault} or an invalid escape
+     * @throws HttpException 400 if the query fails {@linkplain #fault validation} or contains an invalid escape
      */
     public void require(Request request) {
         if (request.rawQuery().isEmpty()) return;

@@ -28,7 +28,7 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
     private static final int ID_BYTES = Integer.BYTES;
     private static final int INITIAL_BUFFER_BYTES = 16 << 10;
     /**
-     * Batch size at which messages are written immediately; larger batches would not reduce the per-message system call
+     * Batch size in bytes that triggers an immediate write. Larger batches would not further amortize the system call
      * cost.
      */
     private static final int BATCH_BYTES = 64 << 10;
@@ -125,7 +125,7 @@ public abstract class MessageChannel extends ByteToMessageDecoder {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        // Overrides the inherited method, which keeps reading even when auto-read is off.
+        // Do not call the superclass, which keeps reading even when auto-read is off.
         discardSomeReadBytes();
         ctx.fireChannelReadComplete();
     }

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The server side of a message connection. Applies backpressure by pausing reads while {@link #MAX_PENDING} messages or
- * {@link #MAX_PENDING_BYTES} are awaiting responses, or while the client is not consuming its responses. Confined to
- * its event loop, except for the senders.
+ * The server side of a message connection. Applies backpressure by pausing reads while the pending requests reach
+ * {@link #MAX_PENDING} or {@link #MAX_PENDING_BYTES}, or while the client is not consuming its responses. Confined to
+ * its event loop; only the {@code Sender} objects may be used from other threads.
  */
 final class MessageServerChannel extends MessageChannel {
     private static final Logger LOG = LoggerFactory.getLogger(MessageServerChannel.class);
@@ -62,8 +62,7 @@ final class MessageServerChannel extends MessageChannel {
     private void endIfDrained() {
         if (!draining || pending > 0 || ended || !(channel() instanceof DuplexChannel channel)) return;
         ended = true;
-        // The client receives all responses, then EOF, and closes. The task that flushes the responses was queued
-        // before this one.
+        // Queue the half-close behind the pending flush task, so that the client receives all responses before EOF.
         channel.eventLoop()
                 .execute(() -> channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
                         .addListener(written -> TlsLayer.endOutput(channel)));
@@ -82,7 +81,7 @@ final class MessageServerChannel extends MessageChannel {
 
     @Override
     protected void closed() {
-        // Running handlers detect the close when they respond.
+        // Nothing to do: running handlers notice the closed connection when they respond.
     }
 
     @Override

@@ -10,13 +10,16 @@ public final class PercentCoding {
 
     private PercentCoding() {}
 
-    /** Decodes a path once, leaving {@code +} as is. Returns empty if a {@code %} is not followed by two hex digits. */
+    /**
+     * Percent-decodes a path, leaving {@code +} as is. Returns empty if a {@code %} is not followed by two hex digits.
+     */
     public static Optional<String> decodePath(String raw) {
         return decode(raw, false);
     }
 
     /**
-     * Decodes a query or form name or value once, treating {@code +} as a space. Returns empty for an invalid escape.
+     * Percent-decodes a parameter name or value from a query or form, treating {@code +} as a space. Returns empty for
+     * an invalid escape.
      */
     public static Optional<String> decodeQueryPart(String raw) {
         return decode(raw, true);

@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The decoded parameters of a query string or url-encoded form. Parts with an invalid escape or a {@code ;} are
- * skipped, as SeaweedFS does on reads; {@link #fault} reports the first such part for callers that must reject it.
+ * The decoded parameters of a query string or url-encoded form. Parameters that contain an invalid escape or a
+ * {@code ;} are skipped, as SeaweedFS does on reads; {@link #fault} reports the first such parameter for callers that
+ * must reject the request.
  *
  * <p>Source: docs/protocol/volume-server.md, Uploading a file.
  */

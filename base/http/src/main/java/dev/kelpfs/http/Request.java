@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request head, plus a body stream for handlers on virtual threads. Immutable except for the body and lazily parsed
- * parts. Not thread-safe.
+ * An HTTP request: the request line and headers, plus a body stream for handlers on virtual threads. Immutable except
+ * for the body and lazily parsed fields. Not thread-safe.
  */
 public final class Request {
     /** Returned by {@link #contentLength} for a chunked body. */
@@ -50,7 +50,7 @@ public final class Request {
         return target.rawPath();
     }
 
-    /** Returns the path, decoded once. It starts with {@code /} or is {@code *}. */
+    /** Returns the percent-decoded path, which either starts with {@code /} or is {@code *}. */
     public String path() {
         return target.path();
     }
@@ -80,7 +80,7 @@ public final class Request {
         return target.rawQuery().isEmpty() ? Optional.empty() : query().first(name);
     }
 
-    /** Returns the headers. Names are case-insensitive, and each char of a value is one byte. */
+    /** Returns the headers. Names are case-insensitive, and values are ISO-8859-1 (one char per byte). */
     public HttpHeaders headers() {
         return head.headers();
     }
@@ -110,8 +110,8 @@ public final class Request {
     }
 
     /**
-     * Returns whether the connection is gone, so that the client can no longer receive a response; intended for
-     * blocking work to poll. A client that has only half-closed the connection is still waiting. Thread-safe.
+     * Returns whether the connection has closed, so that the client can no longer receive a response. Long-running
+     * handlers should poll this. A half-closed connection does not count as abandoned. Thread-safe.
      */
     public boolean isAbandoned() {
         return channel != null && !channel.isActive();

@@ -10,14 +10,14 @@ import io.netty.util.ReferenceCountUtil;
 import java.util.List;
 
 /**
- * Decodes requests and body pieces, but only while the connection is ready for the next one. Data that arrives early
+ * Decodes requests and body fragments, but only while the connection is ready for more. Data that arrives early
  * (pipelined requests, or a body whose window is full) stays undecoded and pauses socket reads, so a connection never
  * holds more than one decoded request and one receive buffer of undecoded bytes.
  *
  * <p>Confined to the channel's event loop.
  */
 final class RequestDecoder extends HttpRequestDecoder {
-    /** Maximum size of a body piece. Pieces are slices of the receive buffer. */
+    /** Maximum size of a body fragment. Fragments are slices of the receive buffer. */
     private static final int MAX_PIECE_BYTES = 64 << 10;
 
     private final Connection connection;
@@ -62,14 +62,16 @@ final class RequestDecoder extends HttpRequestDecoder {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
-        // Overrides the inherited method, which keeps reading whenever nothing was decoded, even if decoding is paused.
+        // Do not call the superclass, which triggers another read whenever nothing was decoded, even if decoding is
+        // paused.
         discardSomeReadBytes();
         ctx.fireChannelReadComplete();
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-        // The inherited method would ignore the pause and decode the rest when the client closes its side.
+        // Do not call the superclass, which would ignore the pause and decode all buffered bytes when the client
+        // half-closes.
         ctx.fireUserEventTriggered(event);
     }
 

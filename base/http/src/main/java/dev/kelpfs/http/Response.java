@@ -86,7 +86,10 @@ public final class Response {
         return this;
     }
 
-    /** Adds a header, keeping any existing values. Throws like {@link #header(CharSequence, CharSequence)}. */
+    /**
+     * Adds a header, keeping any existing values. Throws the same exceptions as
+     * {@link #header(CharSequence, CharSequence)}.
+     */
     public Response addHeader(CharSequence name, CharSequence value) {
         rejectReserved(name);
         headers.add(name, value);

@@ -80,7 +80,7 @@ final class ResponseHeadEncoder {
         raw(CHUNKED);
     }
 
-    /** Writes the {@code Connection} header, unless the client's HTTP version implies it. */
+    /** Writes the {@code Connection} header, unless the value is already the default for the client's HTTP version. */
     void connection(boolean keepAlive, boolean isHttp10) {
         if (!keepAlive) raw(CLOSE);
         else if (isHttp10) raw(KEEP_ALIVE);

@@ -68,7 +68,7 @@ final class ResponseWriter {
         connection.responded(exchange, response.status(), keepAlive);
     }
 
-    /** Returns whether this response's body is sent. */
+    /** Returns whether a body must be sent, which is not the case for HEAD requests or for 204 and 304 responses. */
     static boolean sendsBody(HttpExchange exchange, Response response) {
         return !exchange.isHead() && allowsBody(response.status());
     }
@@ -92,9 +92,9 @@ final class ResponseWriter {
     }
 
     /**
-     * Writes one piece of a stream (a buffer or a file region) and releases it.
+     * Writes one fragment of a streamed response (a buffer or a file region) and releases it.
      *
-     * @param weight window bytes to release once the piece is sent
+     * @param weight bytes to return to the flow-control window once the fragment is sent
      */
     void piece(StreamedResponse stream, ReferenceCounted piece, long bytes, int weight) {
         if (!connection.isCurrent(stream.exchange())) {
@@ -110,7 +110,7 @@ final class ResponseWriter {
         context.writeAndFlush(piece).addListener(sent -> stream.acknowledge(weight, sent.isSuccess()));
     }
 
-    /** Completes a streamed response after its last piece. */
+    /** Completes a streamed response after its last fragment. */
     void endStream(StreamedResponse stream) {
         HttpExchange exchange = stream.exchange();
         if (!connection.isCurrent(exchange)) {

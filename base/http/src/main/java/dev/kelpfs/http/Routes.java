@@ -46,7 +46,7 @@ public final class Routes implements EventLoopHandler {
         return names.getOrDefault(path, path);
     }
 
-    /** Intercepts the handlers of a route. */
+    /** Wraps route handlers, for example to enforce access control. */
     @FunctionalInterface
     public interface Guard {
         /**
@@ -57,7 +57,7 @@ public final class Routes implements EventLoopHandler {
         EventLoopHandler before(String route, EventLoopHandler handler);
     }
 
-    /** Returns a copy with every handler wrapped by the guard, which is applied immediately. */
+    /** Returns a copy of these routes in which every handler is wrapped by the guard. The wrapping is done eagerly. */
     public Routes guarded(Guard guard) {
         return new Routes(this, guard);
     }
@@ -187,7 +187,10 @@ public final class Routes implements EventLoopHandler {
             return this;
         }
 
-        /** Sets the name under which an operator-configured path or prefix is passed to the {@link Guard}. */
+        /**
+         * Gives a configurable path or prefix a fixed route name, which is passed to the {@link Guard} instead of the
+         * path.
+         */
         public Builder named(String path, String name) {
             names.put(path, name);
             return this;

@@ -45,7 +45,7 @@ final class ServerContext {
 
     private volatile boolean draining;
     private volatile byte[] date;
-    /** Written only by the first event loop. */
+    /** The epoch second of the cached {@code Date} header. Written only by the first event loop. */
     private long dateSecond;
 
     ServerContext(HttpRuntime runtime, HttpServerOptions options, Routes routes) {

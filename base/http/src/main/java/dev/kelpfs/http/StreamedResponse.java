@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams the body of one response. The writer runs on a virtual thread while the event loop sends its bytes, and
- * blocks when more than one window is in flight.
+ * Streams the body of one response. The writer runs on a virtual thread while the event loop sends its bytes. The
+ * writer blocks when the unsent bytes exceed the flow-control window.
  */
 final class StreamedResponse implements BodySink, Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamedResponse.class);
@@ -96,7 +96,7 @@ final class StreamedResponse implements BodySink, Runnable {
     @Override
     public void write(FileBytes source) throws IOException, InterruptedException {
         KernelFileRegion region = connection.region(source);
-        // A region always counts as half the window, so that one can be sent while the next is read.
+        // Charge each file region half of the window, so that one region can be sent while the next is being read.
         send(region, source.count(), windowBytes / 2);
     }
 
@@ -126,14 +126,14 @@ final class StreamedResponse implements BodySink, Runnable {
         keepAlive = keepsConnection;
     }
 
-    /** Returns true only on the first call, which identifies the first piece. */
+    /** Returns true on the first call only. Used to detect the first fragment of the body. */
     boolean takeFirst() {
         boolean first = firstPiece;
         firstPiece = false;
         return first;
     }
 
-    /** Releases window space after bytes have been sent or abandoned. */
+    /** Returns bytes to the flow-control window after they have been sent or discarded. */
     void acknowledge(int bytes, boolean success) {
         budget.released(bytes);
         lock.lock();
@@ -167,9 +167,9 @@ final class StreamedResponse implements BodySink, Runnable {
     }
 
     /**
-     * Sends one piece, blocking until the window has space.
+     * Sends one fragment, blocking until the flow-control window has space.
      *
-     * @param weight window bytes that the piece occupies
+     * @param weight bytes that the fragment is charged against the window
      */
     private void send(ReferenceCounted piece, long bytes, int weight) throws IOException, InterruptedException {
         boolean handedOver = false;

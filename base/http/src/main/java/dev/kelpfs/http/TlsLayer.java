@@ -38,7 +38,8 @@ public final class TlsLayer {
     }
 
     private static SslContext built(SslContextBuilder builder, Tls tls) {
-        // The JDK provider consults the key and trust managers directly, so certificates can be rotated at runtime.
+        // Use the JDK provider: it consults the key and trust managers on each handshake, so certificates can be
+        // rotated at runtime.
         builder.sslProvider(SslProvider.JDK).protocols(tls.protocols()).sessionTimeout(Tls.SESSION_SECONDS);
         if (!tls.cipherSuites().isEmpty()) builder.ciphers(tls.cipherSuites());
         try {

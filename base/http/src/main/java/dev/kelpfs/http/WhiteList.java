@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The addresses and networks that may write and administer. An empty list allows all clients. Thread-safe.
+ * The addresses and networks that may send write and admin requests. An empty list allows all clients. Thread-safe.
  *
  * <p>Source: docs/protocol/configuration.md, Whitelist. Only the socket address is checked; forwarding headers are
  * ignored.

@@ -11,19 +11,19 @@ record ImageLimits(long memoryBytes) {
     /** Maximum number of decoded pixels, which bounds processing time. */
     static final long MAX_DECODED_PIXELS = 64 << 20;
 
-    /** Images above this size are subsampled during decoding if the result is much smaller. */
+    /** Pixel count above which an image is subsampled during decoding, provided that the output is much smaller. */
     private static final long SUBSAMPLED_PIXELS = 4 << 20;
 
-    /** Covers the decoded image and its packed-int copy. */
+    /** Memory per decoded pixel, covering the decoded image and its packed-int copy. */
     private static final int BYTES_PER_HELD_PIXEL = 8;
-    /** Covers three copies: in stored orientation, upright, and for encoding. */
+    /** Memory per output pixel, covering three copies: the scaled image, the rotated image, and the encoder's input. */
     private static final int BYTES_PER_RESULT_PIXEL = 16;
 
     private static final int INITIAL_DIVISOR = 3;
 
     /**
-     * Returns the subsampling step, where 1 decodes everything. At least twice the result's rows and columns are
-     * decoded.
+     * Returns the subsampling step; 1 means no subsampling. The decoded image keeps at least twice as many rows and
+     * columns as the output.
      */
     static int step(ResizePlan plan) {
         int step = 1;
@@ -35,12 +35,15 @@ record ImageLimits(long memoryBytes) {
         return step;
     }
 
-    /** Returns the memory to reserve when only the file length is known: enough for a heavily downscaled photo. */
+    /**
+     * Returns the initial memory reservation, for when only the file length is known. It is large enough to create a
+     * thumbnail of a photo.
+     */
     long initialBytes(long fileBytes) {
         return Math.min(memoryBytes, fileBytes + memoryBytes / INITIAL_DIVISOR);
     }
 
-    /** Returns the memory needed for a plan. */
+    /** Returns the number of bytes of memory needed to execute a resize plan. */
     static long bytes(long fileBytes, ResizePlan plan, long heldPixels) {
         long intermediateBytes = (long) plan.width() * (plan.part().height() / step(plan)) * Integer.BYTES;
         return fileBytes
@@ -50,7 +53,7 @@ record ImageLimits(long memoryBytes) {
     }
 
     /**
-     * Returns the reason that an image of this size cannot be decoded, or empty if it can.
+     * Returns an error message if an image of this size has too many pixels to decode, or empty otherwise.
      *
      * @param frames the frame count; more than 1 for an animation
      */
@@ -61,7 +64,7 @@ record ImageLimits(long memoryBytes) {
                 + MAX_DECODED_PIXELS + " pixels; request the original without resizing or cropping");
     }
 
-    /** Returns the reason that a plan is rejected, or empty if it is allowed. */
+    /** Returns an error message if a resize plan exceeds the memory limit, or empty otherwise. */
     Optional<String> tooMuchMemory(long bytes, ResizePlan plan) {
         if (bytes <= memoryBytes) return Optional.empty();
         return Optional.of("resizing " + plan.part().width() + " x "

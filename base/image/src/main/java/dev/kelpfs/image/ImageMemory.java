@@ -12,9 +12,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits the memory used by images being processed and results being sent. Requests are granted in FIFO order. The only
- * requests that can be overtaken are those needing memory that slow clients hold, since they may wait a long time.
- * Thread-safe.
+ * Limits the memory used by images being processed and results being sent. Requests are granted in FIFO order, with one
+ * exception: a request that needs memory held by results still being sent may be bypassed, because slow clients could
+ * delay it indefinitely. Thread-safe.
  */
 final class ImageMemory {
     /** Interval at which a waiting request checks whether its client is still connected. */
@@ -23,7 +23,9 @@ final class ImageMemory {
     private final long totalBytes;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** This field, the next two, and all fields of reservations are guarded by {@code lock}. */
+    /**
+     * Reservations waiting for memory, in arrival order. All fields of a reservation are also guarded by {@code lock}.
+     */
     @GuardedBy("lock")
     private final List<Reservation> waiting = new ArrayList<>();
 
@@ -86,7 +88,8 @@ final class ImageMemory {
                 next.granted = true;
                 next.turn.signal();
             } else if (next.bytes <= totalBytes - resultBytesHeld) {
-                // It will fit once the images in progress finish, so later requests must not overtake it.
+                // This request will fit once the images being processed are done, so later requests must wait behind
+                // it.
                 return;
             }
         }
@@ -135,7 +138,7 @@ final class ImageMemory {
                 if (finished) resultBytesHeld -= bytes;
                 finished = false;
                 if (granted) change(0);
-                // The next waiter may fit even though this one did not.
+                // This waiter gave up; the next waiter's request may be small enough to grant.
                 else if (waiting.remove(this)) grant();
             } finally {
                 lock.unlock();

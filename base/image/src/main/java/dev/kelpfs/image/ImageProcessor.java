@@ -17,11 +17,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Transforms images on a small dedicated thread pool, so that reads and writes are not delayed. A file is only read
- * once there is memory for it, its pixels and the result. Thread-safe; methods may block.
+ * Transforms images on a small dedicated thread pool, so that regular reads and writes are not delayed. A file is not
+ * read until memory has been reserved for the file, its decoded pixels and the result. Thread-safe; methods may block.
  */
 public final class ImageProcessor implements AutoCloseable {
-    /** Number of leading bytes of a file that contain the EXIF orientation. */
+    /** Number of leading bytes of a file that are needed to read its EXIF orientation. */
     public static final int ORIENTATION_BYTES = 128 << 10;
 
     /** Maximum number of queued and running requests; further requests are rejected immediately. */
@@ -58,7 +58,10 @@ public final class ImageProcessor implements AutoCloseable {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** Returns the maximum file size that fits in memory together with its pixels. */
+    /**
+     * Returns the size in bytes of the largest file that can be processed, which leaves half of the memory for decoded
+     * pixels.
+     */
     public long maxFileBytes() {
         return limits.memoryBytes() / 2;
     }
@@ -126,7 +129,10 @@ public final class ImageProcessor implements AutoCloseable {
         return !Orientation.of(Orientation.readExifValue(start)).equals(Orientation.UPRIGHT);
     }
 
-    /** Applies the EXIF orientation of a JPEG that {@link #isRotated}. The result has no EXIF orientation. */
+    /**
+     * Rotates a JPEG upright according to its EXIF orientation (see {@link #isRotated}). The result has no EXIF
+     * orientation tag.
+     */
     public ImageResult upright(ImageSource file) throws IOException, InterruptedException {
         return process(file, (content, reservation) -> {
             try (ImageDecoder reader = ImageDecoder.open(content).orElse(null)) {
@@ -149,12 +155,12 @@ public final class ImageProcessor implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    /** Processes a file in memory. */
+    /** An image processing task that operates on a file held in memory. */
     private interface Job {
         /**
          * Runs the job.
          *
-         * @param reservation the reserved memory, which may be insufficient
+         * @param reservation the memory reserved so far; the job must grow it if it needs more
          */
         Attempt run(byte[] file, ImageMemory.Reservation reservation) throws IOException;
     }
@@ -182,7 +188,7 @@ public final class ImageProcessor implements AutoCloseable {
                     case Attempt.Done(ImageResult result) -> {
                         return result;
                     }
-                    // Drop the file before waiting for more memory, to avoid deadlock.
+                    // Release the current reservation before waiting for a larger one, to avoid deadlock.
                     case Attempt.NeedsMore(long needed) -> bytes = needed;
                 }
             }
@@ -191,7 +197,7 @@ public final class ImageProcessor implements AutoCloseable {
         }
     }
 
-    /** Runs one attempt and releases its memory, unless the result still needs it. */
+    /** Runs the job once and then releases its memory reservation, unless ownership has passed to the result. */
     private Attempt attempt(ImageSource file, Job job, ImageMemory.Reservation reservation)
             throws IOException, InterruptedException {
         boolean transferred = false;

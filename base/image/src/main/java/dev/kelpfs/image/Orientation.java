@@ -16,7 +16,7 @@ import java.nio.ByteBuffer;
  * An image orientation, corresponding to the EXIF values 1 to 8.
  *
  * @param mirrored whether the image is flipped horizontally before rotation
- * @param quarters the number of 90° clockwise rotations that make it upright
+ * @param quarterTurns the number of 90° clockwise rotations that make the image upright
  */
 record Orientation(boolean mirrored, int quarters) {
     static final Orientation UPRIGHT = new Orientation(false, 0);
@@ -47,7 +47,7 @@ record Orientation(boolean mirrored, int quarters) {
     }
 
     private static int numberOf(byte[] exif) throws IOException {
-        // The library may leave one zero byte of the header at the start.
+        // The library may leave a trailing zero byte from the Exif marker at the start of the data.
         int start = exif[0] == 0 ? 1 : 0;
         Directory directory = new TIFFReader().read(new ByteArrayImageInputStream(exif, start, exif.length - start));
         Entry entry = directory.getEntryById(TIFF.TAG_ORIENTATION);
@@ -73,8 +73,8 @@ record Orientation(boolean mirrored, int quarters) {
     }
 
     /**
-     * Maps a plan from display coordinates to stored coordinates, so that the result matches the plan once it is
-     * upright.
+     * Maps a resize plan from display coordinates to stored coordinates, so that the output matches the original plan
+     * after it is rotated upright.
      *
      * @param plan the plan for the image as displayed
      * @param width the stored image's width

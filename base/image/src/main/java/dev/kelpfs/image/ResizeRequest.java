@@ -16,11 +16,14 @@ import java.util.function.UnaryOperator;
 public record ResizeRequest(int left, int top, int right, int bottom, int width, int height, Mode mode) {
     /** How an image is fitted to the requested size. */
     public enum Mode {
-        /** Produces the exact size, by cropping for a square and by stretching otherwise. */
+        /**
+         * Produces exactly the requested size: crops the image if the requested size is square, and stretches it
+         * otherwise.
+         */
         EXACT,
-        /** Scales the whole image to fit within the size. */
+        /** Scales the whole image to fit within the requested size, preserving the aspect ratio. */
         FIT,
-        /** Fills the size and crops the overflow evenly on both sides. */
+        /** Scales the image to cover the requested size, and crops the overflow evenly on both sides. */
         FILL
     }
 

@@ -28,7 +28,7 @@ public final class CallToken {
         return isToken ? value.substring(SCHEME.length()) : "";
     }
 
-    /** Returns an interceptor that adds a token to every call while a key is set. */
+    /** Returns an interceptor that adds a token to every outgoing call, provided that the cluster key is set. */
     static ClientInterceptor signedBy(ClusterKey key) {
         return new ClientInterceptor() {
             @Override

@@ -31,7 +31,10 @@ import org.slf4j.LoggerFactory;
 @Sharable
 final class ConnectionLimit extends ChannelInboundHandlerAdapter implements ServerInterceptor {
     private static final Logger LOG = LoggerFactory.getLogger(ConnectionLimit.class);
-    /** Maximum number of excess connections kept open concurrently to receive an error. */
+    /**
+     * Maximum number of over-limit connections that are kept open temporarily so that their clients receive an error
+     * message.
+     */
     private static final int MAX_EXCESS_CONNECTIONS = 100;
 
     private static final int CLOSE_DELAY_SECONDS = 5;
@@ -64,7 +67,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
     public void channelRead(ChannelHandlerContext context, Object accepted) {
         Channel connection = (Channel) accepted;
         if (!(connection.remoteAddress() instanceof InetSocketAddress peer)) {
-            // Already closed.
+            // No remote address: the connection is already closed.
             connection.unsafe().closeForcibly();
         } else if (slots.tryAcquire(peer.getAddress())) {
             connection.closeFuture().addListener(closed -> slots.release(peer.getAddress()));
@@ -86,7 +89,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
         context.fireChannelRead(connection);
     }
 
-    /** Logs at most once a minute, because clients keep retrying. */
+    /** Logs a rejected connection, at most once a minute because clients keep retrying. */
     private void report(ChannelHandlerContext context, InetSocketAddress peer) {
         if (!isReported.compareAndSet(false, true)) return;
         LOG.warn(

@@ -27,11 +27,11 @@ public enum ErrorCode {
     NOT_EMPTY,
     PRECONDITION_FAILED,
     NAME_TOO_LONG,
-    /** A path rule makes the path read-only. */
+    /** A path-specific rule marks the path as read-only. */
     READ_ONLY,
     /** The file is under retention or a legal hold. */
     WRITE_ONCE,
-    /** A concurrent change holds the path; the request can be retried. */
+    /** The path is locked by a concurrent operation; the request can be retried. */
     BUSY,
     /** The requested events are older than the change log retention. */
     LOG_TRUNCATED,
@@ -63,7 +63,7 @@ public enum ErrorCode {
         return status.asRuntimeException(addTo(new Metadata()));
     }
 
-    /** Adds this code to the trailers of a call unless they already have one, and returns them. */
+    /** Adds this code to a call's trailers, unless they already contain an error code, and returns the trailers. */
     public Metadata addTo(Metadata trailers) {
         if (!trailers.containsKey(TRAILER)) trailers.put(TRAILER, name());
         return trailers;

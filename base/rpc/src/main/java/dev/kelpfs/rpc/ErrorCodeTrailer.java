@@ -8,8 +8,8 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 
 /**
- * Adds {@link ErrorCode#OTHER} to failed calls that have no code, so that clients never parse the messages of a Kelp
- * server.
+ * Adds {@link ErrorCode#OTHER} to failed calls that have no error code, so that clients never fall back to parsing the
+ * message text of a Kelp server.
  */
 final class ErrorCodeTrailer implements ServerInterceptor {
     @Override

@@ -31,7 +31,8 @@ final class GrpcCredentials {
     }
 
     private static SslContext built(SslContextBuilder builder, Tls tls) {
-        // The JDK provider consults the key and trust managers directly, so certificates can be rotated at runtime.
+        // Use the JDK provider: it consults the key and trust managers on each handshake, so certificates can be
+        // rotated at runtime.
         GrpcSslContexts.configure(builder, SslProvider.JDK)
                 .protocols(tls.protocols())
                 .sessionTimeout(Tls.SESSION_SECONDS);

@@ -2,7 +2,10 @@ package dev.kelpfs.rpc;
 
 import io.grpc.Status;
 
-/** Formats a call status as one human-readable line. The status's own text would include the cause's stack trace. */
+/**
+ * Formats a call status as one human-readable line. {@code Status.toString()} is unsuitable because it includes the
+ * cause's stack trace.
+ */
 public final class GrpcStatusText {
     /** The generic description that the transport uses when it has no specific reason. */
     private static final String GENERIC_DESCRIPTION = "io exception";

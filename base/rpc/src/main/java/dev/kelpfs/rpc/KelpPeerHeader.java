@@ -10,8 +10,8 @@ import io.grpc.stub.MetadataUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * gRPC headers that identify the caller as a Kelp process and carry data for which SeaweedFS's messages have no field.
- * Those messages must not be extended.
+ * gRPC headers that identify the caller as a Kelp process. They also carry data that has no field in SeaweedFS's
+ * protobuf messages, which must not be extended.
  */
 public final class KelpPeerHeader {
     private static final Metadata.Key<String> HEADER = Metadata.Key.of("kelp-peer", Metadata.ASCII_STRING_MARSHALLER);
@@ -31,9 +31,9 @@ public final class KelpPeerHeader {
     }
 
     /**
-     * Like {@link #announced()}, but for a filer.
+     * Like {@link #announcer()}, but also sends a filer's store signature.
      *
-     * @param store the signature of its metadata store, or 0 if none
+     * @param store the signature of the filer's metadata store, or 0 if none
      */
     public static ClientInterceptor announced(int store) {
         Metadata headers = new Metadata();

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The memory budget for inbound messages, shared by all gRPC servers in a process so that no caller can starve the
- * others. The first bytes of each message are exempt, so calls with small messages proceed regardless of how much the
- * large ones use. Thread-safe.
+ * others. The first 16 KiB of each message are exempt, so calls with small messages proceed even when large messages
+ * have exhausted the budget. Thread-safe.
  */
 final class MessageMemory {
     /** Bytes per message that are exempt from the budget. */
@@ -15,7 +15,7 @@ final class MessageMemory {
 
     private final long capacity;
     private final AtomicLong used = new AtomicLong();
-    /** Calls with an incomplete message that has exceeded the exempt size. */
+    /** Calls that are still receiving a message larger than {@link #EXEMPT_BYTES}. */
     private final Set<ReceivedMessages> arriving = ConcurrentHashMap.newKeySet();
 
     /**

@@ -32,7 +32,10 @@ final class MessageRejections implements ServerInterceptor {
         };
     }
 
-    /** Synchronizes access, because a server call is not thread-safe. */
+    /**
+     * A call that can be rejected from any thread. Its methods are synchronized, because {@code ServerCall} is not
+     * thread-safe.
+     */
     private static final class RejectableCall<Q, A> extends SimpleForwardingServerCall<Q, A>
             implements ReceivedMessages.Rejector {
         @GuardedBy("this")

@@ -7,8 +7,9 @@ import com.google.protobuf.WireFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates a message's heap footprint while its bytes are read: an empty list element takes two bytes on the wire but
- * a hundred in memory. Invalid input is left for the parser to reject. Not thread-safe.
+ * Estimates the heap footprint of a protobuf message as its bytes are read. The wire size is a poor guide: an empty
+ * list element takes two bytes on the wire but about a hundred in memory. Invalid input is left for the parser to
+ * reject. Not thread-safe.
  *
  * <p>Source: https://protobuf.dev/programming-guides/encoding/.
  */
@@ -17,7 +18,7 @@ final class ObjectWeight {
     private static final int FIELD_BYTES = 8;
     private static final int TEXT_BYTES = 48;
     private static final int NUMBER_BYTES = 8;
-    /** Cost of an unknown field, which is stored in separate objects. */
+    /** Estimated heap bytes per unknown field, which protobuf stores in separate objects. */
     private static final int UNKNOWN_BYTES = 128;
     /** Maximum nesting depth; the parser rejects deeper messages. */
     private static final int MAX_DEPTH = 101;
@@ -90,7 +91,8 @@ final class ObjectWeight {
             case TAG -> begin((int) value);
             case LENGTH -> {
                 next = Next.TAG;
-                // The parser also ignores the upper 32 bits, and rejects negative lengths.
+                // Like the protobuf parser, ignore the upper 32 bits. Negative lengths are left for the parser to
+                // reject.
                 content(Math.max(0, (int) value));
             }
             case VALUE -> next = Next.TAG;
@@ -127,7 +129,7 @@ final class ObjectWeight {
         }
         boolean isText =
                 field == null || field.getJavaType() == JavaType.STRING || field.getJavaType() == JavaType.BYTE_STRING;
-        // Packed numbers are stored back to back, and each takes at least one byte.
+        // In a packed field each number takes at least one byte, so the length is an upper bound on the element count.
         weight += isText ? TEXT_BYTES + length : NUMBER_BYTES * length;
         skipped = length;
     }

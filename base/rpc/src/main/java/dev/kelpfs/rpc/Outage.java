@@ -5,12 +5,14 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks how long a set of servers has been unreachable, across all requests. A server with waiting clients uses it to
- * fail fast: the first requests in an outage are retried for a while, but later ones do not restart the wait.
- * Thread-safe.
+ * Tracks how long a set of servers has been unreachable, across all requests. Used to fail fast during a long outage:
+ * early requests are retried for a while, but later requests do not get a fresh retry period. Thread-safe.
  */
 public final class Outage {
-    /** After this long without an attempt, the outage can no longer be assumed to have been continuous. */
+    /**
+     * If no attempt is made for this long, the next failure starts a new outage, because the servers may have recovered
+     * in between.
+     */
     private static final Duration RESET_AFTER = Duration.ofSeconds(30);
 
     private record Period(long startNanos, long latestNanos) {}
@@ -32,7 +34,7 @@ public final class Outage {
     }
 
     /**
-     * Records another failed attempt on all servers.
+     * Records that another attempt failed on every server.
      *
      * @return the duration of the outage so far
      */

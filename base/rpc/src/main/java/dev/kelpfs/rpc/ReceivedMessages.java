@@ -25,7 +25,10 @@ final class ReceivedMessages extends ServerStreamTracer {
     private final MessageMemory memory;
     private final String method;
     private final int maxBytes;
-    /** True if the client sends a single message. If a second one arrives anyway, both are held until the call ends. */
+    /**
+     * True if the method type allows only one client message. If a second message arrives anyway, the memory of both is
+     * held until the call ends.
+     */
     private volatile boolean isSingleMessage;
 
     // State of the current message.

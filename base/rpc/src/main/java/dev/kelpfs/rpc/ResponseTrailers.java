@@ -18,7 +18,8 @@ public final class ResponseTrailers implements ServerInterceptor {
     private static final Context.Key<Metadata> CURRENT = Context.key("kelp-response-trailers");
 
     /**
-     * Returns the trailer of the current call. Any single thread may add entries until the call completes.
+     * Returns the trailers of the current call. Entries may be added until the call completes, from one thread at a
+     * time.
      *
      * @throws IllegalStateException if there is no current call on a server with this interceptor
      */

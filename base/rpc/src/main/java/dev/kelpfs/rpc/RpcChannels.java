@@ -58,10 +58,10 @@ public final class RpcChannels implements AutoCloseable {
     }
 
     /**
-     * Returns a channel to a server's gRPC port, for a call that starts now. If the last connection attempt failed, the
-     * channel is replaced, so that the call connects immediately, waits for the result, and reaches a server that has
-     * recovered. Resetting the backoff would also reconnect immediately, but calls would fail in the meantime. Replaced
-     * channels are shut down, so callers must not keep or close the returned channel.
+     * Returns a channel to a server's gRPC port, for immediate use. If the last connection attempt failed, the channel
+     * is replaced, so that the call reconnects right away and waits for the outcome instead of failing during the
+     * reconnect backoff. (Resetting the backoff is not enough: calls would still fail until the connection is up.)
+     * Replaced channels are shut down, so callers must not cache or close the returned channel.
      */
     public ManagedChannel to(ServerAddress server) {
         ManagedChannel channel = current(server);

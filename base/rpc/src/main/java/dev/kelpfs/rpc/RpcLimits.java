@@ -3,12 +3,12 @@ package dev.kelpfs.rpc;
 /** Limits for clients and servers. Source: docs/protocol/master.md, gRPC transport. */
 final class RpcLimits {
     static final int MAX_MESSAGE_BYTES = 1 << 30;
-    /** The message memory budget is the heap size divided by this. */
+    /** Fraction of the heap reserved for inbound messages, expressed as a divisor. */
     static final int MESSAGE_HEAP_DIVISOR = 4;
 
     static final int SLOW_MESSAGE_CHECK_SECONDS = 10;
     static final int SLOW_MESSAGE_GRACE_SECONDS = 30;
-    /** Minimum average rate after the grace period. */
+    /** Minimum average rate at which a large message must arrive, enforced after the grace period. */
     static final int MIN_MESSAGE_BYTES_PER_SECOND = 256 << 10;
     /** Maximum size of headers sent from servers to clients. */
     static final int MAX_HEADER_BYTES = 8 << 20;
@@ -17,8 +17,8 @@ final class RpcLimits {
     /** Maximum number of connections per server. */
     static final int MAX_CONNECTIONS = 10_000;
     /**
-     * Maximum number of calls that a client may cancel per connection in ten seconds, since each costs the server more
-     * than the client.
+     * Maximum number of calls that a client may cancel per connection in ten seconds. Guards against HTTP/2 rapid reset
+     * attacks, in which each cancelled call costs the server more than the client.
      */
     static final int MAX_CANCELLED_CALLS = 10_000;
 

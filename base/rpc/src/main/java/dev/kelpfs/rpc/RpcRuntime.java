@@ -28,9 +28,9 @@ public final class RpcRuntime implements AutoCloseable {
     private final boolean epoll;
     private final Executor handlers;
     /**
-     * Pool for CPU-bound handlers. Virtual threads yield only when they block, so many such handlers would delay all
-     * other calls. These platform threads are time-sliced and use at most half of the CPUs. Each call has at most one
-     * queued task.
+     * Pool for CPU-bound handlers. Virtual threads yield only when they block, so running many CPU-bound handlers on
+     * them would delay all other calls. This pool uses time-sliced platform threads and at most half of the CPUs. Each
+     * call has at most one queued task.
      */
     private final ThreadPoolExecutor heavyHandlers;
 
@@ -78,8 +78,8 @@ public final class RpcRuntime implements AutoCloseable {
     }
 
     /**
-     * Creates a runtime with the same executor and a dedicated event loop, for messages that must not queue behind
-     * thousands of other connections. The caller must close it.
+     * Creates a runtime with the same executor and a dedicated event loop, for messages that must not be delayed by
+     * traffic on thousands of other connections. The caller must close the new runtime.
      */
     public RpcRuntime withOwnLoop() {
         return start(1, handlers);

@@ -78,7 +78,7 @@ public final class RpcServer implements AutoCloseable {
         return requested.getPort() == 0 && port != 0 ? new InetSocketAddress(requested.getAddress(), port) : requested;
     }
 
-    /** Returns the bound port, even if the options specified 0. */
+    /** Returns the bound port, which is the assigned ephemeral port if the options specified 0. */
     public int port() {
         return servers.get(0).getPort();
     }
@@ -100,7 +100,7 @@ public final class RpcServer implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
             server.shutdownNow();
-            // Calls on the other addresses have already had the same grace period.
+            // The grace period has already elapsed, so do not wait again for the remaining listeners.
             millis = 0;
         }
     }

@@ -11,14 +11,15 @@ import java.util.function.ToIntFunction;
 /**
  * gRPC server options.
  *
- * @param addresses the addresses to listen on; if the first has port 0, all use the port assigned to it
- * @param additionalAddresses optional addresses; if one is in use, the server logs it and starts without it. Port 0
- *     works as above
+ * @param addresses the addresses to listen on; if the first address has port 0, they all share the ephemeral port
+ *     assigned to it
+ * @param additionalAddresses optional addresses; one that is already in use is logged and skipped. Port 0 is handled as
+ *     for {@code addresses}
  * @param nonBlockingMethods full names, such as {@code master_pb.Seaweed/Assign}, of methods whose handlers never
  *     block; they run on the event loop
  * @param heavyMethods full names of CPU-bound methods; they run on dedicated threads, see {@link RpcRuntime}
  * @param tls the TLS settings, or empty for plaintext
- * @param interceptor intercepts every call first
+ * @param interceptor intercepts every call before its handler runs
  * @param maxMessageBytes returns the maximum message size for a full method name
  * @param maxConnections maximum number of concurrent connections, at most three quarters of them from one address
  */
@@ -101,7 +102,7 @@ public record RpcServerOptions(
                 maxConnections);
     }
 
-    /** Returns a copy with an interceptor that sees every call first. */
+    /** Returns a copy with an interceptor that sees every call before its handler does. */
     public RpcServerOptions withInterceptor(ServerInterceptor first) {
         return new RpcServerOptions(
                 addresses,

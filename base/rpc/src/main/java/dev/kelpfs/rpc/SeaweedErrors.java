@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
  * Classifies the error messages of the SeaweedFS protocol, which has no error codes. This is the only class that parses
  * them.
  *
- * <p>A message is a chain of clauses separated by {@code ": "}, and each pattern is anchored to a clause. A path never
- * takes part in a match: the paths of the request are masked, and the text from any other path onwards is ignored,
- * because its end is unknown.
+ * <p>A message is a chain of clauses separated by {@code ": "}, and each pattern must match a whole clause. File paths
+ * are excluded from matching: the paths in the request are masked, and the message is cut off at any other path,
+ * because there is no way to tell where that path ends.
  *
  * <p>Source: docs/protocol/filer.md, gRPC errors.
  */
@@ -20,9 +20,9 @@ public final class SeaweedErrors {
 
     private static final Pattern NOT_LEADER = Pattern.compile("^[^/]*raft\\.Server: Not current leader");
 
-    /** The first match wins. */
+    /** Message patterns and their error codes, in priority order: the first match wins. */
     private static final List<Map.Entry<Pattern, ErrorCode>> PATTERNS = List.of(
-            // These two continue with free text, so they come first.
+            // These two messages end in free text that could match a later pattern, so they are checked first.
             clause("already locked by .*", ErrorCode.LOCK_HELD),
             clause(
                     "(rpc error: code = \\w+ desc = )?(failed to find writable volumes .*|No writable volumes and no free volumes left.*)",
@@ -66,7 +66,7 @@ public final class SeaweedErrors {
 
     static ErrorCode classify(String message, List<String> paths) {
         String text = message;
-        // Longest first, because one path may be a prefix of another.
+        // Mask the longest paths first, because one path may be a prefix of another.
         for (String path : paths.stream()
                 .sorted(Comparator.comparingInt(String::length).reversed())
                 .toList()) {

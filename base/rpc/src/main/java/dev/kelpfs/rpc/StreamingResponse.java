@@ -8,8 +8,8 @@ import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * Sends a streaming response with flow control: the sender blocks until the network has accepted earlier messages, so a
- * slow client uses no extra memory. A single thread sends. It must not be the service method's thread, which also runs
- * the callback that wakes the sender.
+ * slow client causes no extra buffering. Only one thread may send, and it must not be the service method's thread,
+ * because gRPC delivers the on-ready callback there.
  */
 public final class StreamingResponse<T> {
     private static final long TIMEOUT_MINUTES = 5;
@@ -40,9 +40,10 @@ public final class StreamingResponse<T> {
     }
 
     /**
-     * Blocks until the stream is writable, then sends a message. Its bytes may be reused once this returns.
+     * Blocks until the stream is writable, then sends a message. The message's buffers may be reused once this method
+     * returns.
      *
-     * @throws ClientGoneException if the client has disconnected or has read nothing for five minutes
+     * @throws ClientDisconnectedException if the client has disconnected or has read nothing for five minutes
      */
     public void send(T message) throws ClientGoneException {
         awaitWritable();
@@ -50,8 +51,8 @@ public final class StreamingResponse<T> {
     }
 
     /**
-     * Sends a message if the stream is writable, and drops it otherwise. Intended for messages that the next one
-     * supersedes.
+     * Sends a message if the stream is writable, and drops it otherwise. Intended for updates that are superseded by
+     * the next message anyway.
      */
     public void offer(T message) {
         if (call.isReady()) call.onNext(message);

@@ -23,13 +23,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UnaryStreamPool<Q, A> {
     /**
-     * Maximum request size. Send larger requests as regular calls, because a server holds a message's memory until the
-     * stream's next message arrives.
+     * Maximum request size in bytes. Send larger requests as regular calls, because the server does not release a
+     * message's memory until the next message arrives on the stream.
      */
     public static final int MAX_REQUEST_BYTES = MessageMemory.FREE_BYTES / 2;
     /** Maximum number of idle streams; excess streams are closed after their response. */
     private static final int MAX_IDLE = 16;
-    /** Maximum number of new streams per call. A server that is shutting down closes streams as they are opened. */
+    /**
+     * Maximum number of streams opened for one call. The limit is needed because a server that is shutting down closes
+     * each stream as soon as it is opened.
+     */
     private static final int MAX_NEW_STREAMS = 3;
 
     private final MethodDescriptor<Q, A> method;
@@ -60,8 +63,8 @@ public final class UnaryStreamPool<Q, A> {
                 if (!idle.offerFirst(stream)) stream.close();
                 return response.get();
             }
-            // The stream closed before processing the request, as all do on server shutdown. The next one shows whether
-            // the server is reachable.
+            // The stream closed without processing the request, as happens on server shutdown. Retry until a fresh
+            // stream fails too.
             if (isNew && (stream.hasFailed() || ++attempts == MAX_NEW_STREAMS))
                 throw stream.end().asRuntimeException();
         }
@@ -70,7 +73,7 @@ public final class UnaryStreamPool<Q, A> {
     private static final class Stream<Q, A> extends ClientCall.Listener<A> {
         private final Channel server;
         private final ClientCall<Q, A> call;
-        /** The pending request's response. This field and the next are guarded by {@code this}. */
+        /** Future for the response to the pending request, or null if no request is pending. */
         @GuardedBy("this")
         private @Nullable CompletableFuture<Optional<A>> response;
 
@@ -79,7 +82,7 @@ public final class UnaryStreamPool<Q, A> {
 
         Stream(Channel server, MethodDescriptor<Q, A> method) {
             this.server = server;
-            // Responses are only handed off, which is safe on the event loop.
+            // A direct executor is safe here: the listener only hands responses to the waiting thread.
             this.call = server.newCall(method, CallOptions.DEFAULT.withExecutor(Runnable::run));
             call.start(this, new Metadata());
             call.request(1);

@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Additionally serves unary methods over streams, on which the client sends each request after receiving the previous
- * response. Intended for clients that send thousands of small requests per second, where call setup and teardown cost
- * as much as the work itself.
+ * Serves unary methods over long-lived streams, in addition to regular calls. On each stream, the client sends a
+ * request only after receiving the previous response. Intended for clients that send thousands of small requests per
+ * second, where call setup and teardown cost as much as the work itself.
  *
  * <p>The server may close a stream instead of responding. In that case the request had no effect, and the client
  * resends it on a new stream. An error also closes the stream. Clients use {@link UnaryStreamPool}. Thread-safe.
@@ -40,7 +40,8 @@ public final class UnaryStreams implements AutoCloseable {
     /**
      * Returns the streaming definition of a unary method.
      *
-     * @param handler must complete the call before returning, or an early next request would be dropped
+     * @param handler must complete the call before returning; otherwise the client's next request could arrive while
+     *     the stream is still busy and be dropped
      */
     public <Q, A> ServerMethodDefinition<Q, A> serve(MethodDescriptor<Q, A> unary, UnaryMethod<Q, A> handler) {
         return ServerMethodDefinition.create(method(unary), ServerCalls.asyncBidiStreamingCall(responses -> {
@@ -105,7 +106,7 @@ public final class UnaryStreams implements AutoCloseable {
         }
     }
 
-    /** Closes each stream as soon as it is idle. Streams opened later get one response each. */
+    /** Closes each stream as soon as it is idle. A stream opened after this call is closed after its first response. */
     @Override
     public void close() {
         isClosed = true;

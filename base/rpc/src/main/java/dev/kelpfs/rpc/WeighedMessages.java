@@ -15,14 +15,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** Parses inbound messages, rejecting those whose heap footprint would be too large before it is allocated. */
+/**
+ * Estimates the heap footprint of inbound messages during parsing, and rejects an oversized message before its memory
+ * is allocated.
+ */
 final class WeighedMessages {
-    /** Messages up to this size always fit within the exempt part of the memory budget once parsed. */
+    /**
+     * Messages up to this size skip the estimation, because their parsed form always fits within the per-message
+     * exemption from the memory budget.
+     */
     private static final int SMALL_BYTES = 256;
 
     private WeighedMessages() {}
 
-    /** Returns a copy of the service that estimates the footprint of large messages. */
+    /** Wraps the service to estimate the heap footprint of large request messages. */
     static ServerServiceDefinition of(ServerServiceDefinition service) {
         List<ServerMethodDefinition<?, ?>> methods = new ArrayList<>();
         for (ServerMethodDefinition<?, ?> method : service.getMethods()) methods.add(of(method));
@@ -65,7 +71,7 @@ final class WeighedMessages {
                                 : new Weighed(message, call, weight));
             } catch (RuntimeException failed) {
                 if (!call.isRejected()) throw failed;
-                // The caller has already received the error, and the handler gets no further messages.
+                // The call has already been rejected, so the handler never sees this placeholder message.
                 return empty;
             }
         }
@@ -79,7 +85,7 @@ final class WeighedMessages {
         }
     }
 
-    /** A message stream that estimates the footprint of its bytes before the parser sees them. */
+    /** An input stream that passes message bytes through the heap size estimator on their way to the parser. */
     private static class Weighed extends FilterInputStream {
         private final ReceivedMessages call;
         private final ObjectWeight weight;
@@ -112,7 +118,10 @@ final class WeighedMessages {
         }
     }
 
-    /** A variant for messages that are already in memory, which the parser reads in one pass. */
+    /**
+     * A variant that keeps the {@code KnownLength} marker, so that the parser can read an in-memory message in one
+     * pass.
+     */
     private static final class KnownLengthWeighed extends Weighed implements KnownLength {
         KnownLengthWeighed(InputStream message, ReceivedMessages call, ObjectWeight weight) {
             super(message, call, weight);

@@ -100,7 +100,8 @@ public final class AccessControl {
     }
 
     /**
-     * Returns whether gRPC calls are authorized as in SeaweedFS, so that SeaweedFS servers and clients can participate.
+     * Returns whether {@code grpc.trustNetwork} is set. If so, gRPC calls are authorized as in SeaweedFS, so that
+     * SeaweedFS servers and clients can join the cluster.
      */
     boolean trustsNetwork() {
         return trustsNetwork;

@@ -56,7 +56,7 @@ public final class CertificateRefresh implements AutoCloseable {
 
     private void refresh() {
         List<String> now = settings.refresh();
-        // A file may be briefly invalid while it is being replaced, so report each problem only once.
+        // A file may be invalid while it is being replaced; log errors only when they differ from the previous attempt.
         if (!now.equals(problems))
             now.forEach(problem -> LOG.error("{}; continuing with the old certificate", problem));
         problems = now;

@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Forwards the HTTP and gRPC ports of a server that cannot serve yet to an active server of the same type. Connections
+ * Forwards the HTTP and gRPC ports of a server that is not ready yet to an active server of the same type. Connections
  * are proxied byte for byte. The target only sees this host's address, so the white list is enforced here. Thread-safe.
  */
 public final class ForwardedPorts implements AutoCloseable {
@@ -102,7 +102,7 @@ public final class ForwardedPorts implements AutoCloseable {
                 slots.release();
             };
         } catch (IOException failed) {
-            // For example, too many open files.
+            // accept() can fail temporarily, for example with too many open files, so back off and retry.
             if (!isClosed) LOG.warn("{} failed to accept a connection: {}", socket, failed.getMessage());
             Thread.sleep(ACCEPT_BACKOFF_MILLIS);
             return slots::release;
@@ -114,14 +114,15 @@ public final class ForwardedPorts implements AutoCloseable {
         try (client;
                 Socket server = new Socket()) {
             open.add(client);
-            // The client is registered first, so a later close() also closes this connection.
+            // Check isClosed after registering the socket, so that a concurrent close() cannot miss this connection.
             if (isClosed || !whiteList.admits(client.getInetAddress())) return;
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             server.connect(new InetSocketAddress(now.host(), targetPort.applyAsInt(now)), CONNECT_MILLIS);
             Thread requests = Thread.ofVirtual().name("kelp-forward-requests").start(() -> copy(client, server));
             copy(server, client);
-            // Linger, because a client that is still sending would lose the end of the response on an immediate close.
+            // Linger before closing: a client that is still sending would get a TCP reset and lose the end of the
+            // response.
             requests.join(LINGER);
         } catch (IOException | RuntimeException failure) {
             LOG.debug("failed to forward a connection to {}", now, failure);
@@ -132,14 +133,17 @@ public final class ForwardedPorts implements AutoCloseable {
         }
     }
 
-    /** Copies until EOF, then half-closes. The other direction stays open unless the connection fails. */
-    private static void copy(Socket from, Socket setTarget) {
+    /**
+     * Copies one direction of a connection until EOF, then half-closes the destination. On failure, closes both
+     * sockets.
+     */
+    private static void copy(Socket from, Socket to) {
         try {
-            from.getInputStream().transferTo(setTarget.getOutputStream());
-            setTarget.shutdownOutput();
+            from.getInputStream().transferTo(to.getOutputStream());
+            to.shutdownOutput();
         } catch (IOException broken) {
             close(from);
-            close(setTarget);
+            close(to);
         }
     }
 

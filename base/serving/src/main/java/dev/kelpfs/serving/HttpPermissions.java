@@ -8,14 +8,14 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The access policy for every HTTP route of every server. The white list is checked in front of the routes that require
- * it. The other routes are either public or authorized by their handlers, which know the file being accessed. A server
- * fails to start if one of its routes is not listed here.
+ * The access policy for every HTTP route of every server. For routes restricted by the white list, the check runs
+ * before the handler. All other routes are either public or authorized by their handlers, which know which file is
+ * being accessed. A server fails to start if one of its routes is not listed here.
  *
  * <p>Source: docs/permissions.md, HTTP.
  */
 enum HttpPermissions {
-    /** Public: health checks, pages about the server itself, and their images. */
+    /** Public routes: health checks, status pages and static assets. */
     EVERYBODY("anyone"),
     /** A status page, restricted because it lists all volumes. */
     PAGE("anyone, if no write key is set or access.ui is true"),
@@ -27,7 +27,10 @@ enum HttpPermissions {
     SIGNED("requests signed by a user with the permission (see below); anyone if a policy or ACL allows it"),
     LOGIN("logged-in users, subject to their permissions");
 
-    /** Server types as in {@link Server#start}, each followed by its routes. A star matches the rest of the path. */
+    /**
+     * The policy table. Each server type (as passed to {@link Server#start}) is followed by its routes and their
+     * policies. A {@code *} matches the rest of the path.
+     */
     private static final String TABLE = """
             master
               / everybody

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A server's listen addresses and ports. Port 0 selects an ephemeral port, so flags where 0 means the default must be
- * converted first.
+ * A server's listen addresses and ports. Port 0 selects an ephemeral port here, so callers must first resolve flags in
+ * which 0 means "use the default port".
  *
  * @param bindHost the host name or address to listen on; a name binds every address it resolves to, and the empty
  *     string binds all interfaces

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides which requests may be unsigned while no identities are configured: those from applications on the same host.
- * Requests from a proxy or a web page do not count as local, because remote parties could trigger them.
+ * Identifies requests from applications on the same host, which may be unsigned as long as no identities are
+ * configured. Requests from a proxy or a web page do not count as local, because remote parties could trigger them.
  *
  * <p>Source: docs/protocol/s3.md, Unauthenticated local access.
  */
@@ -27,7 +27,10 @@ public final class LocalClients {
                 && ALLOWED_FETCH_SITES.contains(request.header("sec-fetch-site").orElse(""));
     }
 
-    /** Checks the {@code Host} header, because a web page's DNS name may point to this host (DNS rebinding). */
+    /**
+     * Returns whether the {@code Host} header names a loopback address. Prevents DNS rebinding, in which an attacker's
+     * domain resolves to this host.
+     */
     private static boolean isLoopbackName(String host) {
         if (host.startsWith("[::1]")) return true;
         int colon = host.indexOf(':');

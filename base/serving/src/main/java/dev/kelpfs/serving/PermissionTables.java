@@ -21,10 +21,10 @@ public final class PermissionTables {
     }
 
     /**
-     * A gRPC method.
+     * The access policy of a gRPC method.
      *
-     * @param isListed whether only white-listed addresses may call it under {@code grpc.trustNetwork}
-     * @param isAlwaysKnown whether it is unaffected by {@code grpc.trustNetwork}
+     * @param requiresWhiteList whether only white-listed addresses may call the method under {@code grpc.trustNetwork}
+     * @param alwaysRequiresAuthentication whether callers must authenticate even under {@code grpc.trustNetwork}
      */
     public record Rpc(String name, boolean isListed, boolean isAlwaysKnown, int maxMessageBytes) {}
 

@@ -6,9 +6,9 @@ import dev.kelpfs.http.RequestIds;
 import dev.kelpfs.http.Response;
 
 /**
- * Adds a request id to every response.
+ * Adds a request id header to every response.
  *
- * @param exceptBelow a path prefix whose responses get no id, or empty for no exception
+ * @param excludedPrefix a path prefix whose responses get no id, or empty to exclude nothing
  */
 public record RequestIdHeader(RequestIds ids, String exceptBelow) implements ExchangeObserver {
     @Override

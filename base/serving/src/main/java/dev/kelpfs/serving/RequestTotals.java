@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
  */
 public record RequestTotals(String process, double reads, double writes, double errors, Map<Double, Double> times) {
     /**
-     * Metric prefixes of client-facing servers. Volume servers are only counted if these have no requests, because they
-     * also serve calls from them.
+     * Metric prefixes of the client-facing servers. Volume server requests are counted only if these servers have
+     * handled none, to avoid counting the same client request twice.
      */
     private static final List<String> FRONTEND_PREFIXES = List.of("SeaweedFS_s3_", "SeaweedFS_filer_");
 

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Denies unauthorized gRPC calls. If a white list is set, it alone decides. Otherwise, if a JWT key is set, the caller
- * needs a certificate or a token. With neither, all calls are allowed. Thread-safe.
+ * Denies unauthorized gRPC calls. If a white list is set, only the caller's address is checked. Otherwise, if a JWT key
+ * is set, the caller needs a certificate or a token. If neither is set, all calls are allowed. Thread-safe.
  *
  * <p>Source: docs/security.md, Access control.
  */
@@ -58,7 +58,8 @@ final class RpcGuard implements ServerInterceptor {
         if (access.trustsNetwork()) {
             if (callers == RpcPermissions.KNOWN || (callers == RpcPermissions.LISTED && isListed)) return null;
             if (callers == RpcPermissions.LISTED) return unlisted(call);
-            // A SeaweedFS white list contains clients but not servers, which authenticate with tokens.
+            // In SeaweedFS the white list covers only clients, so accept servers that authenticate with a token or
+            // certificate.
             if (isAuthenticated) return null;
         }
         if (!isListed) return unlisted(call);

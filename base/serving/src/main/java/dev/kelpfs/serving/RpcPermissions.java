@@ -23,7 +23,9 @@ enum RpcPermissions {
      */
     ALWAYS_KNOWN;
 
-    /** Service names, each followed by its methods with their access policy and message size class. */
+    /**
+     * The policy table. Each service name is followed by its methods, with their access policy and message size class.
+     */
     private static final String TABLE = """
             master_pb.Seaweed
               SendHeartbeat large
@@ -181,9 +183,12 @@ enum RpcPermissions {
 
     private static final int MEBIBYTE = 1 << 20;
     private static final int DEFAULT_BYTES = 4 * MEBIBYTE;
-    /** Limit for {@code large} methods: entries with many chunks, and volume lists. */
+    /**
+     * Message size limit for methods marked {@code large} in the table, which carry entries with many chunks or volume
+     * lists.
+     */
     private static final int LARGE_BYTES = 64 * MEBIBYTE;
-    /** Limit for {@code record} methods, which carry an entire needle. */
+    /** Message size limit for methods marked {@code record} in the table, which carry an entire needle. */
     private static final int RECORD_BYTES = 1024 * MEBIBYTE;
 
     /**
@@ -230,7 +235,7 @@ enum RpcPermissions {
         return BY_NAME;
     }
 
-    /** Returns the maximum message size for a method, or the default if a client names an unknown one. */
+    /** Returns the maximum message size for a method, or the default size if the method is unknown. */
     static int maxMessageBytes(String method) {
         Method row = BY_NAME.get(method);
         return row == null ? DEFAULT_BYTES : row.maxMessageBytes();

@@ -130,8 +130,8 @@ public final class Server implements AutoCloseable {
     }
 
     /**
-     * Closes all components in reverse order. In-flight requests get nine seconds, or a grace period chosen by the
-     * server, and are then aborted. Errors are logged. Idempotent.
+     * Closes all components in reverse order of registration. In-flight requests are aborted after a grace period,
+     * which is nine seconds unless the server extends it. Errors are logged. Idempotent.
      */
     @Override
     public synchronized void close() {

@@ -85,7 +85,7 @@ public final class ServerBuilder {
                 portOrAny(settings.listeners().grpcPort()));
     }
 
-    /** Substitutes a placeholder for a port that is unknown until it is bound. */
+    /** Returns the port, or a valid placeholder if it is 0 (ephemeral and not bound yet). */
     private static int portOrAny(int port) {
         return port == 0 ? 1 : port;
     }
@@ -132,14 +132,14 @@ public final class ServerBuilder {
         return address;
     }
 
-    /** Returns a named port, once {@link #listen} has returned. */
+    /** Returns the bound port with the given name. Only valid after {@link #listen} has returned. */
     public int port(String name) {
         return Objects.requireNonNull(ports.get(name), name);
     }
 
     /**
-     * Adds a component to be closed with the server. Components close in reverse order, so each may depend on earlier
-     * ones.
+     * Adds a component to be closed with the server. Components are closed in reverse order, so a component may depend
+     * on those added before it.
      */
     public <T extends AutoCloseable> T addPart(T part) {
         components.push(part);
@@ -226,8 +226,8 @@ public final class ServerBuilder {
     }
 
     /**
-     * Opens the gRPC, HTTP and metrics ports. Components added afterwards are closed before the ports, so add those
-     * that end streams or deregister the server after this call.
+     * Opens the gRPC, HTTP and metrics ports. Components added after this call are closed before the ports are, which
+     * is the right order for components that end streams or deregister the server.
      *
      * @return the server's address with the bound ports
      * @throws IOException if a port cannot be bound; the message names it

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The shutdown deadline for in-flight requests, shared by all of a server's ports. The default expires before the ten
- * seconds after which containers are killed. Thread-safe.
+ * The shutdown deadline for in-flight requests, shared by all of a server's ports. The default stays below the ten
+ * seconds after which container runtimes kill a process. Thread-safe.
  */
 final class StopDeadline {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(9);

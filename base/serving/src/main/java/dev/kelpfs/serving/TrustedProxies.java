@@ -42,7 +42,7 @@ public final class TrustedProxies {
      * Parses the trusted proxy list.
      *
      * @param list comma-separated addresses and networks; empty to trust only this host
-     * @throws IllegalArgumentException if an entry is neither
+     * @throws IllegalArgumentException if an entry is not a valid address or network
      */
     public static TrustedProxies of(String list) {
         return new TrustedProxies(
@@ -55,9 +55,9 @@ public final class TrustedProxies {
     }
 
     /**
-     * Strips forwarding headers from a request whose peer is not a trusted proxy. Otherwise, reduces
-     * {@code X-Forwarded-For} to the client's address, which is the last one observed by a trusted proxy; earlier
-     * entries are client-supplied.
+     * Strips forwarding headers from a request whose peer is not a trusted proxy. For a trusted proxy, reduces
+     * {@code X-Forwarded-For} to the rightmost untrusted address, which is the client; entries to its left could be
+     * forged.
      */
     public void clean(Request request) {
         clean(request.remoteAddress().getAddress(), request.headers());

@@ -5,8 +5,8 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Publishes an array as a request body in pieces of {@value #PIECE_BYTES} bytes. The JDK's publisher first copies the
- * whole array into 16 KiB pieces, each of which incurs several thread handoffs.
+ * Publishes an array as a request body in slices of {@value #PIECE_BYTES} bytes. The JDK's publisher is slower: it
+ * copies the whole array into 16 KiB buffers, each of which incurs several thread handoffs.
  *
  * @param bytes the data, which must not be modified while it is being sent
  */
@@ -21,9 +21,12 @@ record ArrayPublisher(byte[] bytes) implements Flow.Publisher<ByteBuffer> {
     private static final class Pieces implements Flow.Subscription {
         private final byte[] bytes;
         private final Flow.Subscriber<? super ByteBuffer> subscriber;
-        /** Outstanding demand. The thread that raises it from 0 sends until it drops back to 0. */
+        /**
+         * Outstanding subscriber demand. The thread that raises it above 0 becomes the sender and keeps sending until
+         * it is back to 0.
+         */
         private final AtomicLong demand = new AtomicLong();
-        /** Accessed only by the sending thread. */
+        /** Number of bytes published so far. Accessed only by the sending thread. */
         private int sent;
 
         private volatile boolean ended;
@@ -36,7 +39,7 @@ record ArrayPublisher(byte[] bytes) implements Flow.Publisher<ByteBuffer> {
         /** Reentrant: subscribers also call this from {@code onNext}. */
         @Override
         public void request(long count) {
-            // No array has more pieces than this, and the cap keeps the sum from overflowing.
+            // Cap the demand so that the counter cannot overflow; no array has more slices than this.
             long more = Math.min(count, Integer.MAX_VALUE);
             if (demand.getAndAdd(more) > 0) return;
             do {

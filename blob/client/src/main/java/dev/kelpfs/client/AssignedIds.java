@@ -2,9 +2,14 @@ package dev.kelpfs.client;
 
 import dev.kelpfs.core.FileId;
 
-/** Notified of the file ids that an upload uses, so that they can be recorded before data is stored under them. */
+/**
+ * Listener for the file ids that an upload uses, so that the caller can record each id before data is stored under it.
+ */
 @FunctionalInterface
 public interface AssignedIds {
-    /** Called before data is sent. If the server fails, the upload continues with a new id, which is also reported. */
+    /**
+     * Called before data is sent under the id. If the volume server fails, the upload is retried with a new id and this
+     * method is called again.
+     */
     void assigned(FileId id) throws KelpException;
 }

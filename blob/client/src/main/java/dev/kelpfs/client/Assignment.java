@@ -30,7 +30,7 @@ public record Assignment(
         return new FileId(first.volume(), key, first.cookie());
     }
 
-    /** Returns a copy with a different id selected; {@code at(2)} selects the third. */
+    /** Returns a copy of this assignment that selects the id at the given zero-based index. */
     public Assignment at(long otherIndex) {
         return new Assignment(first, otherIndex, count, servers, token, placement);
     }
@@ -40,8 +40,8 @@ public record Assignment(
     }
 
     /**
-     * Returns the selected id for use in a URL. The token is signed for the first id, so the others are written as the
-     * first id plus a delta.
+     * Returns the selected id in the form used in URLs. The token is signed for the base id, so the other ids are
+     * written as {@code fid_N}.
      */
     public String path() {
         return index == 0 ? first.toString() : first + "_" + index;

@@ -58,7 +58,9 @@ final class BatchDeleter {
         this.threads = threads;
     }
 
-    /** The result for one file so far, in increasing severity. The worst result across all servers wins. */
+    /**
+     * The delete status of one file, in order of increasing severity. The most severe status across all replicas wins.
+     */
     private enum Verdict {
         MISSING,
         DELETED,

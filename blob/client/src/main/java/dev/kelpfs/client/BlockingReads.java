@@ -16,11 +16,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Reads large file ranges over blocking plaintext sockets, directly into the reader's array. The {@code java.net.http}
- * client hands every 16 KiB between threads, which halves throughput, or cuts it to a quarter before JIT warm-up.
+ * Reads large file ranges over blocking plaintext sockets, directly into the caller's array. The {@code java.net.http}
+ * client hands off every 16 KiB buffer between threads, which halves throughput, or cuts it to a quarter before JIT
+ * warm-up.
  *
- * <p>Not suitable for small reads: the JDK keeps only five idle connections per server, so many readers would
- * constantly open new ones. Thread-safe.
+ * <p>Not suitable for small reads: the JDK keeps only five idle connections per server, so concurrent readers would
+ * constantly reconnect. Thread-safe.
  */
 final class BlockingReads {
     static final int MIN_BYTES = 1 << 20;
@@ -44,9 +45,9 @@ final class BlockingReads {
         connection.setConnectTimeout(millis(TimeLimit.shorter(limit, connectTimeout)));
         connection.setReadTimeout(millis(limit));
         connection.setUseCaches(false);
-        // Small reads follow redirects too, and the host application may have disabled that globally.
+        // Follow redirects, as small reads do, even if the host application has disabled them globally.
         connection.setInstanceFollowRedirects(true);
-        // The host application may have installed a default authenticator for other servers.
+        // Override any default authenticator that the host application has installed for other servers.
         connection.setAuthenticator(NO_CREDENTIALS);
         connection.setRequestProperty("Accept", "*/*");
         request.headers().map().forEach((name, values) -> connection.setRequestProperty(name, values.get(0)));
@@ -77,14 +78,17 @@ final class BlockingReads {
         return (int) Math.max(1, Math.min(Integer.MAX_VALUE, limit.toMillis()));
     }
 
-    /** Checks for an interrupt explicitly, because blocking sockets ignore them. */
+    /**
+     * Throws if the thread has been interrupted. The check must be explicit, because blocking sockets ignore
+     * interrupts.
+     */
     private static void requireNoInterrupt() throws InterruptedIOException {
         if (Thread.currentThread().isInterrupted()) throw new InterruptedIOException("read was interrupted");
     }
 
     /**
-     * A body stream that detects truncation, which {@link HttpURLConnection} treats as a normal EOF. The socket keeps
-     * the response timeout, so that may elapse several times within one idle timeout.
+     * A body stream that detects truncation, which {@link HttpURLConnection} treats as a normal EOF. The socket's read
+     * timeout is still the response timeout, so timed-out reads are retried until the idle timeout has elapsed.
      */
     static final class Body extends InputStream {
         private final InputStream in;

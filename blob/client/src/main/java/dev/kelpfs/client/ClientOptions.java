@@ -45,8 +45,8 @@ public record ClientOptions(
     /**
      * Controls how the client queries masters and selects servers.
      *
-     * @param follow whether to keep a stream open to the leader that reports all volume locations, avoiding lookups;
-     *     uses memory for every volume in the cluster, so it suits long-running applications
+     * @param follow whether to subscribe to volume location updates from the leader instead of looking volumes up; uses
+     *     memory for every volume in the cluster, so it suits long-running applications
      * @param assignByStream whether to request ids over one stream instead of individual calls; cheaper, but responses
      *     are ordered, so a slow request delays later ones
      * @param publicUrls whether to reach volume servers by their public addresses
@@ -54,8 +54,8 @@ public record ClientOptions(
      * @param readDeleted whether to read deleted files that have not been vacuumed yet
      * @param filer {@code host:port} of a filer that proxies requests to the volume servers, or empty to connect
      *     directly
-     * @param sharesRetryTimeout whether the retry timeout runs from the start of a master outage rather than from each
-     *     request
+     * @param sharesRetryTimeout whether the retry timeout is measured from the start of a master outage rather than
+     *     from the start of each request
      */
     public record Behavior(
             boolean follow,
@@ -131,7 +131,10 @@ public record ClientOptions(
                 masters, retryTimeout, requestTimeout, new Chunks(chunks.bytes(), parallel), behavior, ticker, tls);
     }
 
-    /** Looks up volumes on demand instead of following the master. Suited to short-lived applications. */
+    /**
+     * Looks up volumes on demand instead of subscribing to location updates from the master. Suited to short-lived
+     * applications.
+     */
     public ClientOptions withoutFollowing() {
         return with(new Behavior(
                 false,
@@ -178,8 +181,8 @@ public record ClientOptions(
     }
 
     /**
-     * Also reads deleted files that have not been vacuumed yet. Intended for servers that keep ids in a separate
-     * catalog, where a reader may look up an id just before the file is replaced.
+     * Allows reading deleted files that have not been vacuumed yet. Intended for servers that keep file ids in a
+     * separate metadata store, where a read can race with an overwrite that deletes the old file.
      */
     public ClientOptions withDeletedFiles() {
         return with(new Behavior(
@@ -201,8 +204,8 @@ public record ClientOptions(
     }
 
     /**
-     * Tunes retries for servers with waiting clients: operations are retried during a master failover, but fail fast
-     * later in an outage.
+     * Tunes retries for use inside a server that has its own clients waiting: operations are retried long enough to
+     * ride out a master failover, but fail fast during a longer outage.
      */
     public ClientOptions forServer() {
         return withRetryTimeout(FAILOVER_TIMEOUT)

@@ -18,12 +18,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Checks whether file data can be served, which requires a volume server connected to the masters. While no master
- * responds, it is enough that a previously known volume server does, because reads continue without masters.
+ * Readiness check for file data, which passes if at least one volume server is connected to the masters. If no master
+ * responds, it passes as long as a previously known volume server responds, because reads do not need a master.
  * Thread-safe; a call takes at most a few seconds.
  */
 public final class ClusterReadiness implements Supplier<Optional<String>> {
-    /** How long a result is cached. Probes are unauthenticated and must not put load on the masters. */
+    /**
+     * How long a result is cached. Readiness probes are unauthenticated, so they must not be able to overload the
+     * masters.
+     */
     private static final Duration CACHE_TTL = Duration.ofSeconds(2);
 
     private static final int MAX_PROBED = 3;
@@ -32,7 +35,7 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
     private final KelpClient masters;
     private final RpcChannels channels;
     private final Ticker ticker;
-    /** This field and the following are guarded by {@code this}. */
+    /** The volume servers from the last successful master query. */
     @GuardedBy("this")
     private List<ServerAddress> volumeServers = List.of();
 
@@ -56,7 +59,7 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
         this.ticker = ticker;
     }
 
-    /** Returns the reason that no file data can be served, or empty if some can. */
+    /** Returns the reason that the cluster cannot serve file data, or empty if it is ready. */
     @Override
     public synchronized Optional<String> get() {
         if (!isChecked || ticker.since(checkedNanos).compareTo(CACHE_TTL) > 0) {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The locations of all volumes in a cluster, for servers that serve lookups themselves. A stream from the leader keeps
- * them up to date, and they are retained while no master is reachable. A missing volume may simply be new, so query the
- * masters before reporting that it does not exist. Thread-safe.
+ * The locations of all volumes in a cluster, for servers that handle lookups themselves. A stream from the leader keeps
+ * the locations up to date, and they are retained while no master is reachable. A missing volume may simply be new, so
+ * query the masters before reporting that it does not exist. Thread-safe.
  *
  * <p>Source: docs/protocol/master.md, Watching volume locations, Client location cache.
  */
@@ -23,10 +23,10 @@ public final class ClusterVolumeMap implements AutoCloseable {
     private final MasterClient masters;
 
     /**
-     * The result of a master lookup. Unknown volumes are in neither map.
+     * The result of a master lookup. Volumes that do not exist appear in neither map.
      *
-     * @param found the servers of each volume, at least one each
-     * @param unavailable the reason, for each volume that exists but is currently unreachable
+     * @param found the servers that hold each volume; the lists are never empty
+     * @param unavailable an error message for each volume that exists but is currently unreachable
      */
     public record LookupResult(Map<VolumeId, List<Location>> found, Map<VolumeId, String> unavailable) {
         public LookupResult {
@@ -36,7 +36,7 @@ public final class ClusterVolumeMap implements AutoCloseable {
     }
 
     /**
-     * The identity under which a follower registers with the masters.
+     * The identity under which a subscriber registers with the masters.
      *
      * @param kind the client type
      * @param group the filer group, or empty if none
@@ -57,17 +57,17 @@ public final class ClusterVolumeMap implements AutoCloseable {
     }
 
     /**
-     * Starts following the leader. Returns immediately, even if no master is running.
+     * Subscribes to volume location updates from the leader. Returns immediately, even if no master is running.
      *
-     * @param kind the client type to report; must be one that masters do not count as a cluster member
-     * @param self the follower's {@code host:port}
-     * @param channels owned by the caller, and closed after this map
+     * @param kind the client type to report; must be a type that masters do not count as a cluster member
+     * @param self this process's {@code host:port}
+     * @param channels owned by the caller, which must close them after closing this map
      */
     public static ClusterVolumeMap follow(ClientOptions options, String kind, String self, RpcChannels channels) {
         return register(options, new Member(kind, "", self, 0), channels);
     }
 
-    /** Like {@link #follow}, but registers as a member of a group. */
+    /** Like {@link #follow}, but also registers this process as a cluster member, optionally in a filer group. */
     public static ClusterVolumeMap register(ClientOptions options, Member self, RpcChannels channels) {
         ClusterVolumeMap created = new ClusterVolumeMap(options, self, channels);
         created.follower.start();
@@ -89,12 +89,15 @@ public final class ClusterVolumeMap implements AutoCloseable {
         return new LookupResult(lookup.found(), lookup.unavailable());
     }
 
-    /** Returns whether a leader has sent all its locations. Remains true while no master is reachable. */
+    /**
+     * Returns whether the initial snapshot of all volume locations has been received from a leader. Remains true while
+     * no master is reachable.
+     */
     public boolean isComplete() {
         return follower.isComplete();
     }
 
-    /** Returns the master that is currently being followed. */
+    /** Returns the master that this map is currently subscribed to. */
     public Optional<ServerAddress> leader() {
         return follower.leader();
     }

@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Reports volume servers that failed a write, so that the leader probes them immediately instead of assigning them to
- * the next client. Reports are asynchronous and best effort. Each server is reported at most once a second, and masters
+ * Reports volume servers that failed a write, so that the leader probes them immediately instead of directing more
+ * writes to them. Reports are asynchronous and best effort. Each server is reported at most once a second, and masters
  * that do not support the call (SeaweedFS masters) are not called again. Thread-safe.
  */
 final class FailedWriteReporter {
@@ -35,7 +35,7 @@ final class FailedWriteReporter {
     private final Semaphore permits = new Semaphore(MAX_RUNNING);
     /** Addresses of masters that do not support the call. */
     private final Set<String> unsupportedMasters = ConcurrentHashMap.newKeySet();
-    /** Time of each server's last report, kept while further reports are suppressed. */
+    /** Time of the last report for each server. Entries are removed once {@link #MIN_REPORT_INTERVAL} has elapsed. */
     @GuardedBy("reported")
     private final Map<String, Long> reported = new HashMap<>();
 

@@ -7,8 +7,8 @@ import java.io.OutputStream;
 import java.util.OptionalLong;
 
 /**
- * An open read, which must be closed even if it was not fully consumed. If the server fails mid-read, the remainder is
- * fetched from another replica; the read fails only if there is none.
+ * The content of a file that is open for reading. It must be closed even if it was not fully consumed. If the server
+ * fails mid-read, the remainder is fetched from another replica; the read fails only if no other replica is available.
  *
  * @param info the file's metadata
  * @param offset the offset in the file at which the body starts

@@ -39,7 +39,7 @@ final class FileDeletes {
         RetryPolicy retry = new RetryPolicy(options.retryTimeout());
         for (int round = 1; ; round++) {
             try {
-                // After a failed round, a replica may have been deleted even though no server reported it.
+                // A failed earlier round may have deleted the file, so "not found" then counts as success.
                 return deleteWithRetry(id, round > 1);
             } catch (KelpException failed) {
                 Optional<Duration> wait = failed.isOverload()
@@ -67,7 +67,7 @@ final class FileDeletes {
                     failure = Optional.of(failed);
                 }
             }
-            // After a failure, the replica may have been deleted even though no server reported it.
+            // A failed request may still have deleted the file, so "not found" after a failure counts as success.
             if (failure.isEmpty() && (deleted || anyFailure)) return true;
             if (round == ROUNDS) {
                 if (failure.isPresent()) throw failure.get();

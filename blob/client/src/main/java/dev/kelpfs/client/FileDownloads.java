@@ -16,14 +16,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads files. Tries every replica of the volume and, if all fail, looks up the volume again and tries once more. While
  * a server reports overload or no master responds, the known servers are retried with backoff; see {@link RetryPolicy}.
- * The read's {@link TimeLimit} bounds all of this. A server that timed out is tried last for one minute, or until it
- * responds. Thread-safe; every call blocks.
+ * The total time is bounded by the read's {@link TimeLimit}. A server that timed out is moved to the end of the replica
+ * list for one minute, or until it responds. Thread-safe; every call blocks.
  */
 final class FileDownloads {
     private static final int UNAUTHORIZED = 401;
     private static final int NOT_FOUND = 404;
     private static final int RANGE_NOT_SATISFIABLE = 416;
-    /** Steps that follow the first round: a lookup and the second round. */
+    /**
+     * Number of steps to reserve time for after the first pass over the replicas: the location lookup and the second
+     * pass.
+     */
     private static final int LATER_STEPS = 2;
 
     private static final Duration INITIAL_LOOKUP_TIMEOUT = Duration.ofSeconds(1);
@@ -38,8 +41,7 @@ final class FileDownloads {
     /**
      * Creates a downloader.
      *
-     * @param withoutMaster given a read's start time, returns how long it has been failing because no master is
-     *     reachable
+     * @param masterOutageDuration given a read's start time, returns how long no master has been reachable
      */
     FileDownloads(
             VolumeLocations locations,
@@ -108,9 +110,12 @@ final class FileDownloads {
         final String method;
         final Optional<ByteRange> range;
         final TimeLimit time;
-        /** Timeout for the next master lookup. It grows, so that a slow master eventually succeeds. */
+        /**
+         * Timeout for the next master lookup. It doubles after each attempt, so that a lookup on a slow master
+         * eventually succeeds.
+         */
         Duration lookupTimeout = INITIAL_LOOKUP_TIMEOUT;
-        /** True if the last round reached no master, so the known servers were tried twice. */
+        /** True if the location lookup in the last round reached no master, so the cached locations were used again. */
         boolean isWithoutMaster;
 
         Read(FileId id, String method, Optional<ByteRange> range, TimeLimit time) {
@@ -150,8 +155,8 @@ final class FileDownloads {
     /**
      * Refreshes the volume's locations.
      *
-     * @param hasFailures whether a known server may still have the file, making them worth retrying if no master
-     *     responds
+     * @param hasFailures whether any known server failed instead of returning 404; if so, the known servers are retried
+     *     when no master responds
      */
     private List<Location> currentServers(Read read, List<Location> known, boolean hasFailures) throws KelpException {
         if (!hasFailures) return locations.refresh(read.id.volume(), read.time);

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
  * @param name the stored file name, or empty if none
  * @param etag the checksum of the stored bytes as 8 hex digits, or empty if none
  * @param modified the modification time, if the server sent it
- * @param headers all response headers by lower-case name, including the pairs stored with the file
+ * @param headers all response headers by lower-case name, including the file's user metadata
  * @param chunked whether the content is stored in chunks
  */
 public record FileInfo(

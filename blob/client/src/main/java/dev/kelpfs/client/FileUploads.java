@@ -9,15 +9,14 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Uploads content in a single piece. Retries are safe because writing the same bytes under the same id is idempotent,
- * so a request that gets no response is resent to the same server. After a 5xx error, the upload switches to a new id
- * on another volume and deletes anything stored under the old one. A 4xx error is final. Thread-safe; every call
- * blocks.
+ * Uploads content in a single request. Writing the same bytes under the same id is idempotent, so a request that gets
+ * no response is resent to the same server. After a 5xx error, the upload switches to a new id on another volume and
+ * deletes anything stored under the old id. A 4xx error is not retried. Thread-safe; every call blocks.
  */
 final class FileUploads {
     private static final int MAX_ATTEMPTS = 5;
     private static final int UNAUTHORIZED = 401;
-    /** The first attempt gets only a fraction of the time, leaving enough to fail over to another server. */
+    /** The first attempt gets only a third of the time budget, leaving enough time to fail over to another server. */
     private static final int FIRST_ATTEMPT_DIVISOR = 3;
 
     private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(5);
@@ -60,7 +59,7 @@ final class FileUploads {
     }
 
     /**
-     * Uploads under a reserved, unused id, or under a new one if its server fails.
+     * Uploads under a reserved, unused id, falling back to a new id if the volume server fails.
      *
      * @param ids notified of each new id before any data is sent
      */
@@ -111,7 +110,8 @@ final class FileUploads {
     }
 
     private void waitOrThrow(int attempt, long startNanos, KelpException failed, String what) throws KelpException {
-        // An unresponsive first server may have used up the whole retry timeout, but others may be healthy.
+        // Always allow one retry: an unresponsive first server may have used up the retry timeout while other servers
+        // are healthy.
         Duration elapsed = attempt == 1 ? Duration.ZERO : options.ticker().since(startNanos);
         Optional<Duration> wait = new RetryPolicy(options.retryTimeout()).waitAfter(attempt, elapsed);
         if (attempt >= MAX_ATTEMPTS || wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
@@ -121,7 +121,7 @@ final class FileUploads {
     /**
      * Sends one upload request.
      *
-     * @param wait the server's time budget, excluding transfer time
+     * @param wait how long to wait for the server, in addition to the expected transfer time
      */
     private StoredFile send(Piece piece, Assignment assignment, Location server, Duration wait) throws KelpException {
         try (Response response = sendWithRetry(request(piece, assignment, server, wait))) {
@@ -141,7 +141,7 @@ final class FileUploads {
             Throwable cause = noResponse.getCause();
             boolean connectionLost = !(cause instanceof HttpTimeoutException) && !(cause instanceof ConnectException);
             if (!connectionLost || Thread.currentThread().isInterrupted()) throw noResponse;
-            // Usually the server has just closed an idle connection.
+            // Retry once: the usual cause is a pooled connection that the server has just closed.
             return volumes.send(request);
         }
     }

@@ -131,7 +131,7 @@ public final class KelpClient implements AutoCloseable {
     /**
      * Like {@link #put(NewFile, Placement, AssignedIds)}, but first tries a reserved, unused id.
      *
-     * @param ids notified of each new id, but not the reserved one, before anything is stored under it
+     * @param ids notified of each fallback id before anything is stored under it; not called for the reserved id
      */
     public StoredFile put(NewFile file, Assignment reserved, AssignedIds ids) throws KelpException {
         return store(file, reserved.placement(), piece -> uploads.putFirstAt(piece, reserved, ids));
@@ -229,9 +229,9 @@ public final class KelpClient implements AutoCloseable {
     }
 
     /**
-     * Returns the filer metadata stores known to this cluster, including those that no filer currently serves.
+     * Returns the filer metadata stores known to this cluster, including stores that no filer currently serves.
      *
-     * @return empty if the masters do not track them, as with SeaweedFS and older Kelp releases
+     * @return an empty list if the masters do not track stores, as with SeaweedFS and older Kelp releases
      * @throws KelpException if no master responded within the client's retry timeout
      */
     public List<KnownNames> filers() throws KelpException {
@@ -249,8 +249,8 @@ public final class KelpClient implements AutoCloseable {
     }
 
     /**
-     * Starts following the master. This also happens on the first request that needs a volume location; servers call it
-     * at startup so that they can read every file during a master outage.
+     * Subscribes to volume location updates from the master. This also happens on the first request that needs a volume
+     * location; servers call it at startup so that they can read every file during a master outage.
      */
     public void follow() {
         if (options.behavior().follow() && following.compareAndSet(false, true)) follower.start();
@@ -292,7 +292,7 @@ public final class KelpClient implements AutoCloseable {
         try {
             if (!ids.isEmpty()) batchDeletes.delete(ids);
         } catch (KelpException unreachable) {
-            // The ids were never exposed, so leftover replicas only waste space.
+            // Best effort: the ids were never returned to the caller, so leftover chunks only waste space.
         }
     }
 

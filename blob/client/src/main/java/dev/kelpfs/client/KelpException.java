@@ -78,8 +78,8 @@ public class KelpException extends IOException {
     }
 
     /**
-     * Returns the master's description of the missing capacity, with addresses redacted for gateway users, or the empty
-     * string for other reasons.
+     * Returns the master's explanation of a {@link Reason#NO_SPACE} failure, with server addresses redacted so that it
+     * can be shown to gateway users. Returns the empty string for other failures.
      */
     public String explanation() {
         return explanation;

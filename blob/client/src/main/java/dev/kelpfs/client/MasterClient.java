@@ -40,16 +40,21 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to the masters: first to the leader or the last responsive master, then to the others and any leader
- * that they point to. With multiple masters, the first round uses a short timeout, so that a hung master delays a
- * request by only a second; masters that timed out are tried last from then on. After an unsuccessful round it backs
- * off; see {@link RetryPolicy}. All requests are safe to retry, because an id lost in transit is never used.
- * Thread-safe; every call blocks.
+ * Sends requests to the masters. It tries the leader or the last responsive master first, then the other masters,
+ * following any leader hints. With multiple masters, the first round uses a short timeout, so that a hung master delays
+ * a request by only a second; masters that timed out are tried last in later rounds. After a failed round the client
+ * backs off; see {@link RetryPolicy}. All requests are safe to retry, because a file id whose response was lost is
+ * simply never used. Thread-safe; every call blocks.
  */
 final class MasterClient implements AutoCloseable {
-    /** Timeout for one attempt. For an assignment, the master itself waits up to ten seconds for a writable volume. */
+    /**
+     * Timeout for one attempt. It exceeds the ten seconds that a master may wait for a writable volume during an assign
+     * request.
+     */
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(11);
-    /** Timeout for the first round when there are other masters, so that a paused master does not block its clients. */
+    /**
+     * Timeout for the first round when there are multiple masters, so that a hung master does not block its clients.
+     */
     private static final Duration FIRST_ROUND_TIMEOUT = Duration.ofSeconds(1);
 
     private static final Duration HINT_TIMEOUT = Duration.ofSeconds(2);
@@ -69,18 +74,21 @@ final class MasterClient implements AutoCloseable {
     /** Masters that do not support streamed assignments. */
     private final Set<ServerAddress> withoutAssignStream = ConcurrentHashMap.newKeySet();
 
-    /** When a client that goes through a filer last failed to reach a master, or null if it never has. */
+    /**
+     * Time of the last failed attempt to reach a master, or null if none has failed. Used only by clients that proxy
+     * through a filer.
+     */
     private volatile @Nullable Long lastFailureNanos;
 
     private final Outage outage;
 
-    /** The last master that responded. Written by any thread; a stale value costs one extra attempt. */
+    /** The last master that responded. Updated without locking; a stale value only costs one extra attempt. */
     private volatile @Nullable ServerAddress preferred;
 
     /**
      * Creates a client.
      *
-     * @param follower supplies the leader while it is following one
+     * @param follower supplies the current leader while its location stream is connected
      */
     MasterClient(ClientOptions options, RpcChannels channels, MasterFollower follower) {
         this.options = options;
@@ -160,9 +168,9 @@ final class MasterClient implements AutoCloseable {
     }
 
     /**
-     * Volume locations. Unknown volumes are in neither map.
+     * The result of a volume lookup. Volumes that do not exist appear in neither map.
      *
-     * @param unavailable the reason, for each volume that exists but is currently unreachable
+     * @param unavailable an error message for each volume that exists but is currently unreachable
      */
     record VolumeLookup(Map<VolumeId, List<Location>> found, Map<VolumeId, String> unavailable) {}
 
@@ -189,7 +197,10 @@ final class MasterClient implements AutoCloseable {
         }
     }
 
-    /** Returns whether the volume exists but is unreachable, as opposed to an error meaning that it does not exist. */
+    /**
+     * Returns whether a lookup error means that the volume exists but is unreachable, rather than that it does not
+     * exist.
+     */
     private static boolean isUnreachable(VolumeIdLocation entry) {
         return entry.getLocationsCount() == 0
                 && !entry.getError().isEmpty()
@@ -233,8 +244,8 @@ final class MasterClient implements AutoCloseable {
     }
 
     /**
-     * Tries the lookup once, and backs off for a minute on failure, because a client that goes through a filer often
-     * cannot reach any master.
+     * Tries the lookup once, and backs off for a minute on failure, because a client that proxies through a filer often
+     * has no route to any master.
      */
     private LookupVolumeResponse lookUpOnce(FileId id, LookupVolumeRequest request) throws KelpException {
         Long failed = lastFailureNanos;
@@ -312,7 +323,8 @@ final class MasterClient implements AutoCloseable {
                         throw failure(what, master, failed);
                     }
                     last = failed;
-                    // The channel only changes state a moment later, and a call made before then would fail too.
+                    // Evict the channel now: its state lags behind the failure, so the next call would otherwise fail
+                    // on it too.
                     if (ConnectFailures.isUnconnected(failed.getStatus())) channels.forget(master);
                     if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
                         timedOut.add(master);
@@ -333,7 +345,10 @@ final class MasterClient implements AutoCloseable {
         return first().orElse(options.masters().get(0));
     }
 
-    /** Returns whether there are other masters to try if one is slow. A later round gives the slow one more time. */
+    /**
+     * Returns whether there are other masters to fall back to, which makes a short first-round timeout safe. A slow
+     * master gets more time in later rounds.
+     */
     private boolean hasOtherMasters() {
         return options.masters().size() > 1 && !options.retryTimeout().isZero();
     }
@@ -343,7 +358,7 @@ final class MasterClient implements AutoCloseable {
         return known.isPresent() ? known : Optional.ofNullable(preferred);
     }
 
-    /** Returns the leader reported by a follower, or empty if that master is unreachable. */
+    /** Queries a follower for the current leader. Returns empty if the master is unreachable or knows of no leader. */
     private Optional<ServerAddress> leaderHint(ServerAddress master, StatusRuntimeException failed) {
         if (!NotLeader.is(failed.getStatus())) return Optional.empty();
         try {
@@ -359,8 +374,7 @@ final class MasterClient implements AutoCloseable {
     private KelpException noMasterAvailable(String what, Duration retryTimeout, @Nullable StatusRuntimeException last) {
         String reason = last == null ? "no master available" : GrpcStatusText.of(last.getStatus());
         return new KelpException(
-                what + " failed on every master of " + options.masters() + " for " + retryTimeout.toSeconds()
-                        + " s; last error: " + reason + "; check that a master is running and reachable",
+                what + " failed on all masters " + options.masters() + " after retrying for " + retryTimeout.toSeconds() + " s; last error: " + reason + "; check that a master is running and reachable",
                 last,
                 KelpException.Reason.UNAVAILABLE);
     }

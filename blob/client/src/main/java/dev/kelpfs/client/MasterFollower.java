@@ -19,9 +19,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a stream open to the leader and applies the locations it sends to a {@link VolumeLocationMap}. When the stream
- * ends or reports a new leader, it reconnects to that leader; when no master responds, it retries all of them after a
- * backoff. Runs on a dedicated thread.
+ * Subscribes to volume location updates from the leader and applies them to a {@link VolumeLocationMap}. When the
+ * stream ends or reports a new leader, it reconnects to the current leader; when no master responds, it retries all of
+ * them after a backoff. Runs on a dedicated thread.
  *
  * <p>Source: docs/protocol/master.md, Watching volume locations, Finding the leader.
  */
@@ -30,7 +30,10 @@ final class MasterFollower implements AutoCloseable {
     private static final Duration FIRST_MESSAGE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
-    /** SeaweedFS masters do not mark the end of the initial locations, so they are assumed complete after this time. */
+    /**
+     * SeaweedFS masters do not mark the end of the initial location snapshot, so it is assumed to be complete after
+     * this time.
+     */
     private static final Duration INITIAL_LOCATIONS_TIME = Duration.ofSeconds(2);
 
     private final List<ServerAddress> masters;
@@ -52,7 +55,7 @@ final class MasterFollower implements AutoCloseable {
      * Creates a follower.
      *
      * @param hello the first message to the master, which identifies this client
-     * @param headers adds the data for which the messages have no field
+     * @param headers adds gRPC headers for data that has no field in the protobuf messages
      */
     MasterFollower(
             List<ServerAddress> masters,
@@ -79,7 +82,7 @@ final class MasterFollower implements AutoCloseable {
         return Optional.ofNullable(leader);
     }
 
-    /** Returns whether a leader has sent all its locations; later messages are incremental updates. */
+    /** Returns whether the initial snapshot of all volume locations has been received from a leader. */
     boolean isComplete() {
         Session open = session;
         if (!complete && open != null && open.isOlderThan(INITIAL_LOCATIONS_TIME)) complete = true;
@@ -87,7 +90,8 @@ final class MasterFollower implements AutoCloseable {
     }
 
     /**
-     * Reports that a master timed out. If it is the one being followed, closes the stream and tries the others first.
+     * Reports that a master timed out. If the stream is connected to that master, closes the stream and tries the other
+     * masters first.
      */
     void reportTimeout(ServerAddress timedOut) {
         Session open = session;
@@ -123,9 +127,9 @@ final class MasterFollower implements AutoCloseable {
     }
 
     /**
-     * Follows one master until the stream ends.
+     * Receives location updates from one master until the stream ends.
      *
-     * @return the last leader that it reported, if that is a different master
+     * @return the leader that the master last reported, or empty if it reported itself or no leader
      */
     private Optional<ServerAddress> follow(ServerAddress master) throws InterruptedException {
         Session open = new Session(master);
@@ -146,9 +150,10 @@ final class MasterFollower implements AutoCloseable {
     }
 
     /**
-     * One stream. A leader's first message names itself, possibly under a different address than the one dialed, and
-     * its volume servers follow as soon as it has any. A non-leader names the leader and closes the stream. A Kelp
-     * leader sends an empty message after its initial locations. Callbacks are serialized.
+     * One {@code KeepConnected} stream. A leader first sends its own address, which may differ from the address that
+     * was dialed, and then the locations of its volume servers as they become known. A follower sends the leader's
+     * address and closes the stream. A Kelp leader marks the end of the initial snapshot with an empty message.
+     * Callbacks are serialized.
      */
     private final class Session implements ClientResponseObserver<KeepConnectedRequest, KeepConnectedResponse> {
         private final ServerAddress master;

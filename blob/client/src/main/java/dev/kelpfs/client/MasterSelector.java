@@ -10,8 +10,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the next master to try in a round: the reported leader, unless it has already failed, then each of the others
- * once. Uses no clock or network. Not thread-safe.
+ * Chooses the next master to try in a retry round: the reported leader, unless it has already been tried, then each
+ * remaining master once. Does no I/O. Not thread-safe.
  */
 final class MasterSelector {
     private final List<ServerAddress> masters;

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 
 /** A single-file multipart form, as sent by SeaweedFS clients. */
 final class MultipartBody {
-    /** Derived from 128 caller-supplied random bits, so that it does not occur in the content by accident. */
+    /** The part boundary. It is derived from 128 random bits, so that it cannot occur in the content by accident. */
     private final String boundary;
 
     MultipartBody(long high, long low) {

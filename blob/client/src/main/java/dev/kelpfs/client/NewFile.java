@@ -86,7 +86,7 @@ public final class NewFile {
     }
 
     /**
-     * Adds a short metadata pair, which reads return as a header.
+     * Adds a small user metadata entry, which is returned as a header when the file is read.
      *
      * @throws IllegalArgumentException if the name contains anything but letters, digits and dashes, or the value is
      *     not valid in a header

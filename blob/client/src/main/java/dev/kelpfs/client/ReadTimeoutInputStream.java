@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class ReadTimeoutInputStream extends InputStream implements BodySubscriber<InputStream> {
     private static final List<ByteBuffer> END = List.of();
     /**
-     * Number of 16 KiB batches to prefetch. With only one, the network and the reader would constantly stall each
-     * other.
+     * Number of 16 KiB batches to prefetch. Without prefetching, the network and the reader would constantly wait for
+     * each other.
      */
     private static final int BATCHES = 16;
 
@@ -41,7 +41,7 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
 
     @GuardedBy("this")
     private boolean closed;
-    /** Written before the end marker is queued. */
+    /** The error that ended the body, if any. Written before the end marker is queued. */
     private volatile @Nullable Throwable failure;
 
     ReadTimeoutInputStream(Duration timeout) {
@@ -106,7 +106,7 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
         return next == null ? 0 : next.remaining();
     }
 
-    /** Discards the remainder. The connection is only reused if the whole body has been received. */
+    /** Discards any unread data. The connection is only reused if the whole body has been received. */
     @Override
     public void close() {
         synchronized (this) {

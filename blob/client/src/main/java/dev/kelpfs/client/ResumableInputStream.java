@@ -9,11 +9,11 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A response body that fails over to another server mid-read. The new server must send the rest of the same content:
- * same checksum, starting at the next byte. Not thread-safe.
+ * A response body that fails over to another replica mid-read. The new replica must serve the same content (same
+ * checksum), starting at the next unread byte. Not thread-safe.
  *
- * <p>A server that detects corruption while sending a whole file aborts before the end. Whole-file reads therefore
- * restart from the beginning and verify the bytes already returned against the new stream.
+ * <p>A server that detects corruption while sending a whole file aborts the transfer, so the bytes already returned may
+ * be corrupt. Whole-file reads therefore restart from the beginning and verify those bytes against the new stream.
  */
 final class ResumableInputStream extends InputStream {
     private static final int MAX_RESUMPTIONS = 5;
@@ -41,7 +41,7 @@ final class ResumableInputStream extends InputStream {
      *
      * @param offset the offset in the file at which the body starts
      * @param bytes the body length; required for resuming
-     * @param isWhole whether the body is the whole file
+     * @param isEntireFile whether the body is the whole file
      * @param etag the content checksum; required for resuming
      */
     ResumableInputStream(InputStream in, long offset, OptionalLong bytes, boolean isWhole, String etag, Reopen reopen) {
@@ -115,7 +115,10 @@ final class ResumableInputStream extends InputStream {
         if (checksum != null) requireSameStart(checksum);
     }
 
-    /** Skips the bytes already returned, verifying that they match. */
+    /**
+     * Skips the prefix that was already returned to the caller, and verifies that its checksum matches on the new
+     * stream.
+     */
     private void requireSameStart(CRC32C before) throws IOException {
         CRC32C again = new CRC32C();
         byte[] piece = new byte[PIECE_BYTES];

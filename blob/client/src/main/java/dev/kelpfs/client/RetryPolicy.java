@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Exponential backoff: delays grow by a factor of 1.5 from 0.1 to 6 seconds, until the timeout expires. Uses no clock
- * or jitter.
+ * Exponential backoff without jitter: delays grow by a factor of 1.5, from 0.1 s up to 6 s, until the timeout expires.
  */
 record RetryPolicy(Duration timeout) {
     private static final long FIRST_WAIT_MILLIS = 100;

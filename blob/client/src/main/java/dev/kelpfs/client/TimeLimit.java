@@ -11,7 +11,7 @@ import java.time.Duration;
 final class TimeLimit {
     /** A read fails once no server has sent anything for this long, unless the client's retry timeout is longer. */
     static final Duration IDLE_TIMEOUT = Duration.ofSeconds(30);
-    /** Minimum time per step, so that late steps can still succeed. */
+    /** Minimum time per step, so that steps near the end of the budget can still succeed. */
     private static final Duration MIN_STEP = Duration.ofSeconds(1);
 
     private final Ticker ticker;
@@ -24,7 +24,7 @@ final class TimeLimit {
         this.length = length;
     }
 
-    /** Starts the budget for a read, which covers the time until the response starts. */
+    /** Starts the time budget for a read. It covers the time to first byte, not the transfer of the body. */
     static TimeLimit ofRead(ClientOptions options) {
         return new TimeLimit(options.ticker(), longer(options.retryTimeout(), IDLE_TIMEOUT));
     }
@@ -58,7 +58,7 @@ final class TimeLimit {
     }
 
     /**
-     * Returns the time for the next step.
+     * Returns the timeout for the next step: an equal share of the remaining time.
      *
      * @param steps the number of remaining steps, including this one
      * @param max the upper bound on the result

@@ -14,9 +14,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Obtains tokens for clusters whose volume servers require them. None is fetched until a server denies a request
- * without one; after that, every request fetches one first. Servers that hold the read key sign their own tokens, so
- * they can read during a master outage. Thread-safe; every call blocks.
+ * Obtains tokens for clusters whose volume servers require them. No tokens are fetched until a server denies an
+ * unauthenticated request; from then on, a token is fetched before every request. Servers that hold the read key sign
+ * their own tokens, so they can read during a master outage. Thread-safe; every call blocks.
  *
  * <p>Source: docs/protocol/configuration.md, Tokens.
  */
@@ -68,7 +68,8 @@ final class TokenProvider {
      * @return empty if no other token is available
      */
     Optional<String> toReadAfter(String rejected, FileId id, TimeLimit time) throws KelpException {
-        // The local key may be older or newer than the volume servers' key.
+        // Retrying only helps if no token was sent, or if it was signed with a local key that may not match the volume
+        // servers' key.
         if (!rejected.isEmpty() && ownReadTokens.apply(id).isEmpty()) return Optional.empty();
         readsGuarded = true;
         return Optional.of(readToken(id, time));
@@ -79,7 +80,7 @@ final class TokenProvider {
         writesGuarded = true;
     }
 
-    /** Fetches a read token over HTTP, the only way that masters issue them. */
+    /** Fetches a read token from a master. Masters issue read tokens only over HTTP, not gRPC. */
     private String readToken(FileId id, TimeLimit time) throws KelpException {
         IOException last = null;
         int overload = 0;

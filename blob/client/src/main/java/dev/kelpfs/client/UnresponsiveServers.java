@@ -16,7 +16,7 @@ public final class UnresponsiveServers {
     private static final int MAX_SERVERS = 1000;
     private static final Duration TTL = Duration.ofMinutes(1);
 
-    /** Keyed by {@code host:port}. */
+    /** The set of unresponsive servers, keyed by {@code host:port}. */
     private final Cache<String, Boolean> unresponsive;
 
     public UnresponsiveServers(Ticker ticker) {

@@ -10,9 +10,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps volumes to servers, as streamed by the leader. Each new stream starts a <em>generation</em>, whose first message
- * about a volume replaces that volume's older locations. Older locations of other volumes remain usable for a while,
- * because a new leader does not know all volumes yet. Bounded and thread-safe.
+ * Maps volumes to servers, based on the updates streamed by the leader. Each new stream starts a <em>generation</em>.
+ * The first update for a volume in a generation replaces all of that volume's older locations. Volumes without an
+ * update keep their older locations for a while, because a new leader does not know all volumes yet. Bounded and
+ * thread-safe.
  *
  * <p>Source: docs/protocol/master.md, Client location cache.
  */
@@ -41,7 +42,10 @@ final class VolumeLocationMap {
         this.maxVolumes = maxVolumes;
     }
 
-    /** Starts a generation for a new stream, and evicts locations from much older generations. */
+    /**
+     * Starts a generation for a new stream, and evicts locations that are more than {@link #GENERATIONS_KEPT}
+     * generations old.
+     */
     synchronized void begin() {
         generation++;
         long oldest = generation - GENERATIONS_KEPT;

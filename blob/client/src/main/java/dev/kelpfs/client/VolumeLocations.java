@@ -107,7 +107,7 @@ final class VolumeLocations {
         await(pending, volume, time);
         try {
             VolumeLookup result = pending.result;
-            // Otherwise another thread has completed a lookup in the meantime.
+            // Query the masters only if no other thread completed a lookup while this thread waited for the lock.
             if (result == null || result == before) {
                 List<Location> followed = locationMap.find(volume);
                 result = lookUp.query(volume, time);
@@ -132,7 +132,8 @@ final class VolumeLocations {
     }
 
     /**
-     * Acquires the lookup lock within the caller's time limit, which may be shorter than that of the thread holding it.
+     * Acquires the lookup lock, waiting no longer than the caller's time limit. The lock holder may have a longer
+     * limit.
      */
     private static void await(PendingLookup pending, VolumeId volume, TimeLimit time) throws KelpException {
         try {

@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 /** Sends HTTP requests to volume servers. Every wait has a timeout. Thread-safe; every call blocks. */
 final class VolumeServerClient {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    /** Minimum expected upload rate. */
+    /** Minimum expected upload throughput, used to derive timeouts. */
     private static final long MIN_BYTES_PER_SECOND = 1 << 20;
 
     private static final int MAX_REASON_BYTES = 1000;
@@ -68,7 +68,7 @@ final class VolumeServerClient {
             try (InputStream in = body) {
                 in.readNBytes(MAX_REASON_BYTES);
             } catch (IOException truncated) {
-                // The rest is not needed.
+                // Ignore: the body was being discarded anyway.
             }
         }
     }

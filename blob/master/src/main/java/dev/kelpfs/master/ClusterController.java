@@ -122,18 +122,18 @@ final class ClusterController implements AutoCloseable {
     private final PeriodicTask periodicCheck;
     /** Confined to the periodic check's thread. */
     private boolean isComparisonDue = true;
-    /** When a server last joined the topology. */
+    /** Time at which a server last joined the topology. */
     private volatile long lastJoinNanos;
 
     private volatile boolean closed;
-    /** Set once every server that was up at the start of this term is accounted for. */
+    /** Set once every server that was up at the start of this term has reconnected or been marked down. */
     private volatile boolean noneAwaited;
 
     /**
      * Creates the components for a term.
      *
      * @param log the state log, owned by the caller
-     * @param inheritance facts about the state that this term starts with
+     * @param inheritance describes the state inherited at the start of this term
      * @param standby supplies the initial topology
      * @param pings the volume server pings sent during the election
      * @param keyRandom generates file id cookies
@@ -185,7 +185,7 @@ final class ClusterController implements AutoCloseable {
                 topology.maxCountedKey(),
                 topology.changeSignal()::advance);
         this.volumeIds = new VolumeIds(log);
-        // Commit the keys while the remaining components are created, since the first clients wait for both.
+        // Start reserving file keys now, in parallel with the rest of the setup, so that the first clients wait less.
         if (inheritance.tailTruncated()) skipReservedIds();
         keys.start();
         this.registryUpdater = new RegistryUpdater(
@@ -322,9 +322,7 @@ final class ClusterController implements AutoCloseable {
                         .toList());
     }
 
-    /**
-     * Returns the servers that hold a volume according to the registry, for volumes that no connected server serves.
-     */
+    /** Returns the servers that the registry lists for a volume. Used when no connected server has the volume. */
     VolumeLocator.Holders holders(VolumeId volume) {
         return registryUpdater.holders(volume);
     }
@@ -351,8 +349,8 @@ final class ClusterController implements AutoCloseable {
     }
 
     /**
-     * Returns false once this term has ended or the lease is lost. A request that waited for a writable volume must not
-     * get one from this term's stale topology, even if the same master is re-elected.
+     * Returns whether this term is still current and holds the lease. A request that waited for a writable volume must
+     * not be assigned one from an ended term's stale topology, even if the same master is re-elected.
      */
     private boolean mayAssign() {
         return !closed && log.leadership().term() == term && log.holdsLease();

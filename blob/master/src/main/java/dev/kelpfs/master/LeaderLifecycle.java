@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Starts a {@link LeaderTerm} when this master is elected, and closes it when leadership is lost. A single worker
- * thread does this; any thread may read the current term.
+ * Starts a {@link LeaderTerm} when this master is elected, and closes it when leadership is lost. All transitions run
+ * on a single worker thread; any thread may read the current term.
  */
 final class LeaderLifecycle implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderLifecycle.class);
@@ -32,7 +32,7 @@ final class LeaderLifecycle implements AutoCloseable {
 
     @GuardedBy("lock")
     private boolean leadershipChanged = true;
-    /** True once the worker has checked the leadership. */
+    /** True once the worker has completed its first leadership check. */
     @GuardedBy("lock")
     private boolean checkedOnce;
     /** Confined to the worker thread. */
@@ -40,7 +40,7 @@ final class LeaderLifecycle implements AutoCloseable {
 
     private volatile @Nullable LeaderTerm current;
 
-    /** Starts a term. */
+    /** Factory for leader terms. */
     @FunctionalInterface
     interface TermStarter {
         /**
@@ -93,7 +93,8 @@ final class LeaderLifecycle implements AutoCloseable {
     }
 
     /**
-     * Blocks until the worker has checked the leadership once. A master that leads from startup is ready at that point.
+     * Blocks until the worker has completed its first leadership check. A master that starts up as the leader is then
+     * ready to serve.
      */
     void awaitFirstCheck() throws InterruptedException {
         lock.lock();
@@ -135,9 +136,9 @@ final class LeaderLifecycle implements AutoCloseable {
     }
 
     /**
-     * Starts or ends the term to match the leadership.
+     * Starts or ends the term to match the current leadership state.
      *
-     * @return false if this must be retried even without a leadership change
+     * @return false if starting the term failed and must be retried
      */
     private boolean reconcile(Leadership now) {
         boolean stillLeads = switch (now) {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Routes each request to the leader's handlers while this master is the leader, and to the follower's handlers
- * otherwise. Requests that a deposed leader must not serve are only handled locally while this master holds its lease.
+ * otherwise. Requests that would be unsafe on a deposed leader also require the leader lease.
  */
 final class LeaderRouter {
     /**
@@ -158,7 +158,10 @@ final class LeaderRouter {
         });
     }
 
-    /** The cast is safe, because all definitions belong to the same service and therefore share method types. */
+    /**
+     * Looks up a method's handler. The cast is safe because all definitions belong to the same service and share its
+     * method types.
+     */
     @SuppressWarnings("unchecked")
     private static <Q, A> ServerCallHandler<Q, A> handler(ServerServiceDefinition service, String name) {
         return (ServerCallHandler<Q, A>) service.getMethod(name).getServerCallHandler();

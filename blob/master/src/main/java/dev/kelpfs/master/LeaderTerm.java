@@ -47,7 +47,8 @@ final class LeaderTerm implements AutoCloseable {
      * Dependencies shared by all terms in a process.
      *
      * @param members supplies the known masters of the cluster
-     * @param waitsFor supplies the problem that requires operator action, or the empty string if there is none
+     * @param waitsFor supplies a description of any problem that requires operator action, or the empty string if there
+     *     is none
      * @param keyRandom generates file id cookies, so it must be unpredictable outside tests
      */
     record Shared(
@@ -157,7 +158,7 @@ final class LeaderTerm implements AutoCloseable {
                 .build();
     }
 
-    /** Closes the streams. */
+    /** Closes the term's heartbeat and client streams and stops its background tasks. */
     @Override
     public void close() {
         controller.close();

@@ -67,7 +67,7 @@ final class MasterEndpoints {
     /**
      * Creates the endpoints.
      *
-     * @param address this master's address, as far as it is known before the ports are bound
+     * @param address this master's provisional address, used until the ports are bound
      */
     MasterEndpoints(LeaderTerm.Shared shared, MasterQuorum masters, ServerAddress address) {
         this.ticker = shared.ticker();
@@ -155,7 +155,10 @@ final class MasterEndpoints {
         }
     }
 
-    /** Reads from the current term, or returns an empty list if this master is not the leader. */
+    /**
+     * Applies {@code reader} to the current term's controller, or returns an empty list if this master is not the
+     * leader.
+     */
     private <T> List<T> readFromTerm(Function<ClusterController, List<T>> reader) {
         LeaderTerm term = lifecycle.current();
         return term == null ? List.of() : reader.apply(term.controller);
@@ -163,7 +166,8 @@ final class MasterEndpoints {
 
     /** Starts tracking leadership. If this master leads from startup, blocks until its term has started. */
     void start() throws InterruptedIOException {
-        // Volume servers already notice a lost leader, and notifying thousands of them would delay the election.
+        // Only announce a new leader. Volume servers detect leader loss on their own, and notifying thousands of them
+        // would delay the election.
         leaderTracker.onChange(() -> {
             if (leaderTracker.current().isPresent()) leaderStreams.changed();
         });

@@ -17,9 +17,9 @@ public final class MasterFollowerServer {
     private MasterFollowerServer() {}
 
     /**
-     * Opens the ports and follows the masters as soon as there is a leader.
+     * Binds the ports and starts following the leader as soon as one is elected.
      *
-     * @throws IOException if a port cannot be bound; the message names it
+     * @throws IOException if a port cannot be bound; the message includes the port
      */
     public static Server start(MasterFollowerConfig config, ServerEnvironment environment) throws IOException {
         return Server.start("master.follower", config.server(), environment, server -> {

@@ -35,10 +35,12 @@ public final class MasterServer {
     private MasterServer() {}
 
     /**
-     * Opens the state and the ports. A standalone master leads immediately; otherwise it discovers its peers and leads
-     * if elected. On shutdown, a master first transfers leadership to another one, if there is one.
+     * Loads the state and binds the ports. A standalone master becomes leader immediately; otherwise the master
+     * discovers its peers and joins the election. On shutdown, a leader first transfers leadership to a peer, if it has
+     * any.
      *
-     * @throws IOException if the state cannot be read or is in use, or a port cannot be bound; the message names it
+     * @throws IOException if the state cannot be read or is in use, or a port cannot be bound; the message names the
+     *     file or port
      */
     public static Server start(MasterConfig config, ServerEnvironment environment) throws IOException {
         return Server.start("master", config.server(), environment, server -> wire(server, config, environment));
@@ -123,8 +125,7 @@ public final class MasterServer {
         }
         if (peers.size() % 2 == 0) {
             LOG.warn(
-                    "{} masters tolerate the loss of {}, no more than {} would;"
-                            + " use an odd number, usually three or five",
+                    "{} masters tolerate the loss of only {}, the same as a cluster of {};" + " use an odd number, usually three or five",
                     peers.size(),
                     peers.size() / 2 - 1,
                     peers.size() - 1);

@@ -8,10 +8,10 @@ import java.util.List;
 /**
  * The cluster's masters and their election settings.
  *
- * @param addresses the masters in {@code -peers}, with or without this one; empty for a standalone master
+ * @param addresses the masters in {@code -peers}, which may include this master; empty for a standalone master
  * @param election how long masters wait before electing a new leader
- * @param bootstrap whether a majority of the listed masters may create a new cluster; ignored if the master already has
- *     one
+ * @param bootstrap whether a majority of the listed masters may create a new cluster; ignored if the master already
+ *     belongs to a cluster
  */
 public record PeerSettings(List<ServerAddress> addresses, ElectionTimeout election, boolean bootstrap) {
     private static final Duration WARNING_THRESHOLD = Duration.ofSeconds(2);
@@ -27,7 +27,10 @@ public record PeerSettings(List<ServerAddress> addresses, ElectionTimeout electi
         return new PeerSettings(addresses, ElectionTimeout.DEFAULT, false);
     }
 
-    /** Returns a warning about the impact of a long election timeout, or the empty string if it is short. */
+    /**
+     * Returns a warning about the impact of a long election timeout, or the empty string if the timeout is short
+     * enough.
+     */
     String electionTimeoutWarning() {
         if (election.min().compareTo(WARNING_THRESHOLD) <= 0) return "";
         return "-electionTimeout=" + election.min().toSeconds()

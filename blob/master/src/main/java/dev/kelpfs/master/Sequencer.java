@@ -17,7 +17,7 @@ public record Sequencer(String type, int snowflakeNode) {
     private static final String SNOWFLAKE = "snowflake";
     private static final List<String> TYPES = List.of("", "raft", "memory", SNOWFLAKE);
 
-    /** The default, a counter. Declared after the list of types, which its constructor checks against. */
+    /** The default, counter-based sequencer. Must be declared after {@code TYPES}, which the constructor reads. */
     public static final Sequencer COUNTER = new Sequencer("raft", 0);
 
     public Sequencer {

@@ -129,7 +129,7 @@ class AdministrationIT {
         assertThat(info.statusCode()).isEqualTo(503);
         assertThat(info.body())
                 .isEqualTo(
-                        "{\"error\":\"collection pictures is on away, none of which is connected; start one of them\"}");
+                        "{\"error\":\"collection pictures is stored only on disconnected servers (away); start one of them\"}");
         assertFails(
                 Status.Code.UNKNOWN,
                 "away is disconnected or missing a disk that holds volumes of this collection (see cluster.check)",

@@ -33,7 +33,7 @@ class MajorityBootstrapIT {
                 awaitStatus(
                         masters,
                         i,
-                        "missing [" + masters.address(2).http() + "]. A majority is up, 2 of 3",
+                        "missing [" + masters.address(2).http() + "]. A majority is up (2 of 3)",
                         "restart one of the running masters with -raftBootstrap");
             }
             await(
@@ -130,7 +130,7 @@ class MajorityBootstrapIT {
                             .getClusterId())
                     .isEmpty();
             masters.start(0, 0);
-            awaitStatus(masters, 1, "A majority is up, 2 of 3");
+            awaitStatus(masters, 1, "A majority is up (2 of 3)");
             awaitStatus(masters, 1, "a volume server belongs to cluster the-old-one");
             assertThat(masters.stateOf(1, 0).resolve("endorsement")).doesNotExist();
             // Once all masters respond, it is certain that none of them has a cluster.

@@ -361,7 +361,7 @@ class MasterServerIT {
                         .volumeGrow(VolumeGrowRequest.newBuilder()
                                 .setReplication("010")
                                 .build()))
-                .hasMessageContaining("replication 010 needs 2 racks in one data center, 1 is known");
+                .hasMessageContaining("replication 010 needs 2 racks in one data center, but only 1 is known");
     }
 
     @Test

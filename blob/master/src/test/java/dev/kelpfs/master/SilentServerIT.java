@@ -75,6 +75,6 @@ class SilentServerIT {
                 TIMEOUT,
                 () -> harness.get("/dir/assign?replication=001").statusCode() == 406);
         assertThat(harness.get("/dir/assign?replication=001").body())
-                .contains("replication 001 needs 2 servers in one rack, 1 is known");
+                .contains("replication 001 needs 2 servers in one rack, but only 1 is known");
     }
 }

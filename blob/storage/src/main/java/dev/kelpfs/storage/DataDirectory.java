@@ -44,7 +44,7 @@ final class DataDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirectory.class);
     static final String UUID_FILE = "vol_dir.uuid";
     private static final int MAX_UUID_BYTES = 4096;
-    /** After a write runs out of space, 1% of the disk must be freed. */
+    /** After a write fails for lack of space, 1/100 of the disk must be freed before writes resume. */
     private static final int FULL_RECOVERY_DIVISOR = 100;
 
     private final int diskId;
@@ -60,7 +60,10 @@ final class DataDirectory {
             new ConcurrentSkipListMap<>(Comparator.comparing(VolumeName::toString));
     private volatile DiskSpace space;
     private volatile boolean low;
-    /** After a write runs out of space, the disk counts as low until free space exceeds this. */
+    /**
+     * Free space threshold set after an out-of-space write. The disk counts as low until its free space reaches this
+     * value.
+     */
     private volatile long fullBelowBytes;
 
     private volatile Runnable onSpaceChange = () -> {};
@@ -83,14 +86,14 @@ final class DataDirectory {
         this.uuid = uuid;
         this.threads = threads;
         this.space = space;
-        // Each index needs a seed that clients cannot guess, but drawing a secure random number per volume would slow
-        // down startup.
+        // Index hash seeds must be unpredictable to clients. Derive them from one secure value, because a secure draw
+        // per volume would slow down startup.
         Random seeds = new Random(environment.random().nextLong());
         this.context = new VolumeContext(
                 disk, environment.clock(), environment.ticker(), threads, minDurability, seeds, this::onOutOfSpace);
     }
 
-    /** Locks the directory. {@link #loadNew} loads its volumes. */
+    /** Opens and locks the directory. Call {@link #loadNew} to load its volumes. */
     static DataDirectory open(
             int diskId, DataDirectoryOptions options, StoreOptions store, StoreEnvironment environment)
             throws IOException {
@@ -141,8 +144,8 @@ final class DataDirectory {
     }
 
     /**
-     * Mounts every volume in this directory that is not yet mounted. A volume that fails to mount is recorded with the
-     * reason and does not affect the others.
+     * Mounts every volume in this directory that is not yet mounted. Mount failures are recorded per volume and do not
+     * affect the other volumes.
      */
     void loadNew() throws IOException {
         SortedMap<VolumeId, VolumeName> names = new TreeMap<>();
@@ -205,7 +208,7 @@ final class DataDirectory {
     /**
      * Creates and mounts a volume.
      *
-     * @throws VolumeRejectedException if files with that name exist and must not be touched
+     * @throws VolumeRejectedException if files with that name already exist and must not be overwritten
      */
     Volume create(VolumeName name, NewVolume requested) throws IOException {
         Volume volume = VolumeOpener.create(
@@ -225,14 +228,14 @@ final class DataDirectory {
         return new EcDirectory(diskId, options.path(), indexDirectory, options.diskType(), context);
     }
 
-    /** Returns the names under which this directory has files for the volume id. */
+    /** Returns the names of all volumes in this directory that have the given id, in any collection. */
     List<VolumeName> find(VolumeId id) throws IOException {
         return scan().names().stream().filter(name -> name.id().equals(id)).toList();
     }
 
     /**
-     * Returns why a volume with this name cannot be created, if applicable: its id has files under another name, or a
-     * data file without index and info files.
+     * Returns why a volume with this name cannot be created, or empty if there is no conflict. A conflict is either the
+     * same id in another collection, or a data file without index and info files.
      */
     Optional<String> conflictReason(VolumeName requested) throws IOException {
         DirectoryScan found = scan();
@@ -279,7 +282,7 @@ final class DataDirectory {
     /**
      * Marks volumes whose data files have disappeared as read-only.
      *
-     * @return true if any newly disappeared
+     * @return true if any data file has disappeared since the last check
      */
     boolean checkPresence() {
         boolean changed = false;
@@ -324,8 +327,8 @@ final class DataDirectory {
     }
 
     /**
-     * Handles an out-of-space write. Quotas, reserved blocks and other processes can fill a disk before the free space
-     * minimum is reached.
+     * Handles a write that failed for lack of space. Quotas, reserved blocks and other processes can cause this while
+     * free space is still above the minimum.
      */
     private void onOutOfSpace() {
         if (low) return;
@@ -360,7 +363,7 @@ final class DataDirectory {
                                 + options.minFreeSpace().recoveryThresholdBytes(space.totalBytes()) + " bytes free");
     }
 
-    /** Refreshes the free space and returns the reason if a file of this size would leave too little. */
+    /** Refreshes the free space and returns an error message if storing this many bytes would violate the minimum. */
     Optional<String> lowSpaceReason(long bytes) {
         checkSpace();
         DiskSpace now = space;
@@ -374,7 +377,7 @@ final class DataDirectory {
         return low;
     }
 
-    /** Returns the number of volumes this directory can currently hold. */
+    /** Returns the current volume limit of this directory, based on the configured maximum or the free space. */
     int effectiveMaxVolumes(long sizeLimitBytes, boolean reserving) {
         int mounted = volumes.size();
         if (low) return mounted;

@@ -6,6 +6,6 @@ public sealed interface DeleteVolumeResult {
 
     record NotFound() implements DeleteVolumeResult {}
 
-    /** The volume was to be deleted only if empty, but it contains files. */
+    /** The request was to delete the volume only if it is empty, and it still contains files. */
     record NotEmpty(long liveFiles) implements DeleteVolumeResult {}
 }

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Checks on a data directory that run before it is opened. */
+/** Preflight checks for a data directory, run before it is opened. */
 public final class DirectoryCheck {
     private DirectoryCheck() {}
 

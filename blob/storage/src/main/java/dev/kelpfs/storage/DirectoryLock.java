@@ -19,10 +19,10 @@ public final class DirectoryLock {
     private DirectoryLock() {}
 
     /**
-     * Acquires the lock, waiting for a holder that is shutting down.
+     * Acquires the lock, waiting in case the current holder is shutting down.
      *
      * @param wait the maximum time to wait
-     * @throws LockHeldException if the lock is still held after that; includes the holder's description
+     * @throws LockHeldException if the wait times out; the message identifies the holder
      */
     public static DiskLock acquire(StoreEnvironment environment, Path directory, Duration wait) throws IOException {
         Path file = directory.resolve(FILE_NAME);

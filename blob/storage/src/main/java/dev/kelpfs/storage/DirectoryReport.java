@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A server's report on one data directory.
+ * The status of one data directory.
  *
  * @param diskId the directory's index
  * @param uuid the contents of its {@code vol_dir.uuid}
- * @param effectiveMaxVolumes the number of volumes it can currently hold; while the disk is low, the number in use
- * @param space the space at the last check
+ * @param effectiveMaxVolumes the current volume limit; equals the number of mounted volumes while disk space is low
+ * @param space the disk space at the last check
  * @param low whether free space is below the minimum
- * @param rejected volumes whose files are not served, each with the reason
+ * @param rejected volumes that could not be mounted, each with the reason
  */
 public record DirectoryReport(
         int diskId,

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
  * another directory.
  *
  * @param names volumes with an index, an info file, or vacuum or erasure coding files
- * @param dataOnly volumes with only a data file larger than a superblock; these have never been opened
- * @param plain base names of volumes with exactly a data, an index and an info file in the same directory
+ * @param dataOnly volumes that have only a data file, larger than a superblock; these are not opened
+ * @param plain base names of volumes that consist of exactly a data, an index and an info file in the same directory
  * @param erasureCoded volumes with shards and no data file
  */
 record DirectoryScan(

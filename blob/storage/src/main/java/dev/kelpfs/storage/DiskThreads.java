@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A pool of platform threads that may block on one disk. Both the pool and its queue are bounded; when both are full,
+ * A pool of platform threads for blocking I/O on one disk. Both the pool and its queue are bounded; when both are full,
  * new tasks are rejected with {@link RejectedExecutionException}. Idle threads time out.
  */
 final class DiskThreads implements Executor, AutoCloseable {

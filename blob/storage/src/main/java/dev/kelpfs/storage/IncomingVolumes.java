@@ -90,7 +90,7 @@ final class IncomingVolumes {
                 .or(() -> directory.lowSpaceReason(bytes));
     }
 
-    /** Replaces the files of the old replica, which must already be unmounted. */
+    /** Installs the received files in place of the old replica, which must already be unmounted. */
     void install(IncomingVolume volume) throws IOException {
         volume.install();
         for (DataDirectory directory : directories) {

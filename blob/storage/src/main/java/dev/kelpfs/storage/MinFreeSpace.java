@@ -9,7 +9,7 @@ import dev.kelpfs.disk.DiskSpace;
  * @param bytes 0, or more than 100
  */
 public record MinFreeSpace(double percent, long bytes) {
-    /** One percent. */
+    /** The default minimum: 1% of the disk. */
     public static final MinFreeSpace DEFAULT = new MinFreeSpace(1, 0);
 
     public MinFreeSpace {
@@ -24,8 +24,9 @@ public record MinFreeSpace(double percent, long bytes) {
     }
 
     /**
-     * Returns the free bytes at which a low disk recovers: 10% above the minimum, but at most halfway between the
-     * minimum and the disk's capacity. This hysteresis keeps volumes from flapping between read-only and writable.
+     * Returns the free space, in bytes, at which a low disk becomes writable again: 10% above the minimum, but at most
+     * halfway between the minimum and the disk's capacity. This hysteresis keeps volumes from flapping between
+     * read-only and writable.
      */
     public long recoveryThresholdBytes(long totalBytes) {
         long minimum = bytes > 0 ? bytes : (long) Math.ceil(totalBytes / 100.0 * percent);

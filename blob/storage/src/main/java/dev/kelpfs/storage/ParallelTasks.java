@@ -17,10 +17,9 @@ final class ParallelTasks {
 
     /**
      * Processes all items and waits for completion. If a thread cannot be started for an item, the calling thread
-     * processes it.
+     * processes that item. The first failure is rethrown, with any others added as suppressed.
      *
-     * @throws IOException if the work threw it or this thread was interrupted while waiting. Unchecked exceptions are
-     *     rethrown as is: the first one, with the rest added as suppressed
+     * @throws IOException if a task threw it, or this thread was interrupted while waiting
      */
     static <T> void run(List<T> items, ThreadFactory threads, Work<T> work) throws IOException {
         List<Throwable> failures = new ArrayList<>();

@@ -7,13 +7,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A batch of items that any number of threads can process cooperatively. A thread that arrives after all items are
- * claimed has nothing to do.
+ * A batch of items that any number of threads can process cooperatively. Threads that join after all items are claimed
+ * return immediately.
  */
 final class ParallelWork<T> {
     private final Consumer<T> work;
 
-    /** Guarded by {@code this}, as are all fields below. */
+    /** The unclaimed items. Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private final Iterator<T> remaining;
 
@@ -28,7 +28,7 @@ final class ParallelWork<T> {
         this.work = work;
     }
 
-    /** Processes items until all have been claimed. Never throws; see {@link #await}. */
+    /** Processes items until all have been claimed. Never throws; failures are rethrown by {@link #await}. */
     void processItems() {
         while (true) {
             T item;

@@ -38,8 +38,8 @@ import org.slf4j.helpers.NOPLogger;
  * All volumes of one server, across one or more data directories. Thread-safe. {@link #volume} and {@link #report}
  * never block on disk I/O; other methods may.
  *
- * <p>If two directories hold a volume with the same id, the one in the first directory is served; unmount and delete
- * apply to both.
+ * <p>If two directories hold a volume with the same id, the copy in the first directory is served; unmount and delete
+ * apply to both copies.
  *
  * <p>Source: docs/protocol/disk-format.md, Data directories.
  */
@@ -47,7 +47,10 @@ public final class Store implements AutoCloseable {
     /** The size at which masters stop assigning files to a volume, unless they announce a different limit. */
     public static final long DEFAULT_VOLUME_SIZE_LIMIT_BYTES = 30_720L << 20;
 
-    /** Masters list any further deleted volumes as missing until an operator confirms that they are gone. */
+    /**
+     * Maximum number of deleted volume ids kept for reporting. Masters list volumes deleted beyond this limit as
+     * missing until an operator clears them.
+     */
     private static final int MAX_REMEMBERED_DELETIONS = 100_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(Store.class);
@@ -94,8 +97,8 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Like {@link #open(StoreOptions, StoreEnvironment)}, but without volume log messages, for internal stores that
-     * users do not see.
+     * Like {@link #open(StoreOptions, StoreEnvironment)}, but suppresses volume log messages. Intended for internal
+     * stores.
      */
     public static Store openUnlogged(StoreOptions options, StoreEnvironment environment) throws IOException {
         return open(options, environment, NOPLogger.NOP_LOGGER);
@@ -154,8 +157,8 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Returns the path of one of a volume's files, whether or not it is mounted. If several directories have the file,
-     * the last one wins.
+     * Returns the path of one of a volume's files, whether or not the volume is mounted. If several directories have
+     * the file, the last directory wins.
      *
      * @param suffix the file extension, including the dot
      */
@@ -177,8 +180,8 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Sets the volume size limit announced by the master, which is used for automatic volume count limits and for
-     * expiry.
+     * Sets the volume size limit announced by the master. The limit is used to derive the maximum volume count and to
+     * evaluate expiry.
      */
     public void volumeSizeLimit(long bytes, boolean reserving) {
         if (bytes <= 0) throw new IllegalArgumentException("volume size limit must be positive, got " + bytes);
@@ -244,10 +247,10 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Changes a mounted volume's replica placement, briefly unmounting it.
+     * Changes a mounted volume's replica placement, briefly unmounting the volume.
      *
      * @return false if the volume is not mounted
-     * @throws IOException on a disk error; if the volume is still mounted, it has its old placement
+     * @throws IOException on a disk error; if the volume is still mounted, it keeps its old placement
      */
     public synchronized boolean configure(VolumeId id, ReplicaPlacement placement) throws IOException {
         Volume volume = serving.get(id);
@@ -263,8 +266,8 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Moves a mounted volume's index to the index directory, if one is configured and the index is next to the data.
-     * The volume is unmounted during the move.
+     * Moves a mounted volume's index from the data directory to the index directory, if one is configured. The volume
+     * is unmounted during the move.
      *
      * @return false if the volume is not mounted
      * @throws IOException on a disk error; the volume is then remounted with its old index
@@ -288,7 +291,7 @@ public final class Store implements AutoCloseable {
      * Prepares to receive a replica from another server. If the volume already exists here, it stays readable but
      * rejects writes during the transfer.
      *
-     * @param bytes total size of its files
+     * @param bytes total size of the incoming files
      * @throws IOException on a disk error
      */
     public synchronized ReceiveResult receive(VolumeName name, DiskType type, long bytes) throws IOException {
@@ -393,10 +396,10 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Checks that the open files still exist in their directories. Volumes whose files have disappeared remain readable
-     * but are no longer reported, so that they get re-replicated. Call every few seconds.
+     * Checks that the files of mounted volumes still exist on disk. Volumes whose files have disappeared remain
+     * readable but are no longer reported, so that they get re-replicated. Call every few seconds.
      *
-     * @return true if more files have disappeared
+     * @return true if any file has disappeared since the last check
      */
     public boolean checkPresence() {
         boolean changed = shards.checkPresence();
@@ -404,14 +407,14 @@ public final class Store implements AutoCloseable {
         return changed;
     }
 
-    /** Deletes regular and erasure-coded volumes that expired long enough ago, and returns their ids. */
+    /** Deletes regular and erasure-coded volumes whose TTL and grace period have expired, and returns their ids. */
     public synchronized List<VolumeId> deleteExpired() throws IOException {
         long now = environment.clock().instant().getEpochSecond();
         List<VolumeId> deleted = new ArrayList<>();
         for (Volume volume : volumes()) {
             Predicate<VolumeStats> hasExpired =
                     numbers -> isExpired(volume, numbers, now) && VolumeExpiry.isDeletable(volume.ttl(), numbers, now);
-            // Checked again once writes are blocked, since a newly stored file postpones the expiry.
+            // Re-check the expiry with writes blocked, since a concurrent write would extend it.
             if (!hasExpired.test(volume.numbers()) || !volume.unmountIf(hasExpired)) continue;
             log.info("{} has expired (TTL {})", volume, volume.ttl());
             delete(volume.id(), false);
@@ -425,7 +428,7 @@ public final class Store implements AutoCloseable {
         return VolumeExpiry.isExpired(volume.ttl(), numbers, sizeLimitKnown ? sizeLimitBytes : 0, nowEpochSeconds);
     }
 
-    /** Returns everything that a heartbeat or status page needs. Does not access the disk. */
+    /** Returns a snapshot of the store for heartbeats and the status page. Does not access the disk. */
     public StoreReport report() {
         long now = environment.clock().instant().getEpochSecond();
         Map<VolumeId, VolumeReport> announced = new TreeMap<>();
@@ -470,9 +473,7 @@ public final class Store implements AutoCloseable {
                 maxKey);
     }
 
-    /**
-     * Returns the slots occupied by a directory's shards: one per set of shards that holds as much data as a volume.
-     */
+    /** Returns the number of volume slots occupied by a directory's shards, at one slot per 10 shards, rounded up. */
     private static int shardSlots(List<EcShardReport> shards, int diskId) {
         int count = shards.stream()
                 .filter(report -> report.diskId() == diskId)

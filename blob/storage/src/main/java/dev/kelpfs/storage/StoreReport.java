@@ -7,9 +7,9 @@ import java.util.List;
 /**
  * A snapshot of the store for heartbeats and status pages.
  *
- * @param volumes the volumes to announce, sorted by id
- * @param expired volumes past their TTL, which are no longer announced
- * @param withheld volumes that are not announced because their files are missing or their device is failing
+ * @param volumes the volumes to report to the master, sorted by id
+ * @param expired volumes past their TTL, which are no longer reported
+ * @param withheld volumes that are not reported because their files are missing or their device is failing
  * @param taken ids of volumes whose files exist but are not served; the master must not reassign these ids
  * @param deleted ids of volumes deleted since the store was opened
  * @param shards EC shards, by volume and directory

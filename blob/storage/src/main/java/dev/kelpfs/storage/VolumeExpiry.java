@@ -17,7 +17,10 @@ final class VolumeExpiry {
 
     private VolumeExpiry() {}
 
-    /** Returns whether all files in the volume have expired, in which case it is no longer announced. */
+    /**
+     * Returns whether all files in the volume have expired, in which case the volume is no longer reported to the
+     * master.
+     */
     static boolean isExpired(Ttl ttl, VolumeStats numbers, long sizeLimitBytes, long nowEpochSeconds) {
         if (ttl.isNone() || sizeLimitBytes == 0 || numbers.datBytes() <= SUPERBLOCK_BYTES) return false;
         return (nowEpochSeconds - numbers.storedEpochSeconds()) / 60 > ttl.minutes();

@@ -7,14 +7,14 @@ import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeId;
 
 /**
- * A server's report on one volume.
+ * The status of one volume, as reported in heartbeats.
  *
  * @param datBytes length of the data file, reported as the volume size
  * @param indexedBytes total body length of all stored needles, shown as the size on the status page
  * @param version the record version, 1 to 3
  * @param modifiedEpochSeconds when the data file was last written
- * @param diskId the index of its directory
- * @param readOnlyReason human-readable; empty for a writable volume
+ * @param diskId the index of the volume's data directory
+ * @param readOnlyReason why the volume is read-only; empty for a writable volume
  */
 public record VolumeReport(
         VolumeId id,

@@ -8,11 +8,12 @@ import java.util.List;
  * Settings for one data directory.
  *
  * @param path must be an existing, writable directory when the server starts
- * @param maxVolumes the number of slots; 0 derives it from the free space and the master's volume size limit
+ * @param maxVolumes the number of volume slots; 0 to derive the number from the free space and the master's volume size
+ *     limit
  * @param tags reported to the master; not used by the volume server itself
  */
 public record DataDirectorySettings(Path path, DiskType diskType, int maxVolumes, MinFree minFree, List<String> tags) {
-    /** Default number of slots. */
+    /** Default number of volume slots. */
     public static final int DEFAULT_MAX_VOLUMES = 8;
 
     public DataDirectorySettings {

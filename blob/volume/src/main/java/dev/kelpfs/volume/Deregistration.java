@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The first step of a graceful shutdown. Deregisters this server from the master so that no more files are assigned to
- * it, then briefly keeps serving, as long as requests arrive, so that clients can notice. Thread-safe.
+ * it, then keeps serving briefly to drain requests from clients that have not noticed yet. Thread-safe.
  */
 final class Deregistration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Deregistration.class);
@@ -24,14 +24,18 @@ final class Deregistration implements AutoCloseable {
     private final AtomicBoolean deregistered = new AtomicBoolean();
     /** Whether a master was connected when the server deregistered. */
     private volatile boolean wasRegistered;
-    /** When the server deregistered. Other servers in the process may have stopped since. */
+    /**
+     * When the server deregistered. Time spent since then stopping other servers in the process counts toward the drain
+     * timeout.
+     */
     private volatile long deregisteredNanos;
 
     /**
      * Creates the shutdown step.
      *
-     * @param drainTimeout maximum time between deregistering and stopping; skipped if no master was connected
-     * @param requests supplies the number of requests so far
+     * @param drainTimeout maximum time between deregistering and stopping; draining is skipped if no master was
+     *     connected
+     * @param requests supplies the total request count
      */
     Deregistration(MasterConnection master, Duration drainTimeout, LongSupplier requests, Ticker ticker) {
         this.master = master;

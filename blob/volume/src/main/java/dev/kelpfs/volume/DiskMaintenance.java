@@ -18,7 +18,10 @@ final class DiskMaintenance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DiskMaintenance.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final int PERIODS_PER_VACUUM = 12;
-    /** The masters detect missing volumes a few seconds after the server connects. */
+    /**
+     * The period in which to check for missing volumes; the masters need a few seconds after the server connects to
+     * detect them.
+     */
     private static final int MISSING_CHECK_PERIOD = 2;
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
@@ -28,9 +31,12 @@ final class DiskMaintenance implements AutoCloseable {
     private final MissingVolumes missing;
     private final FullDiskVacuum fullDisks;
     private final PeriodicTask task;
-    /** Confined to the task's thread, as is the next field. */
+    /** The current period within the cycle. Confined to the task's thread, as is {@code vacuumThread}. */
     private int period;
-    /** A separate thread, because a vacuum can take hours. Also accessed after the task has ended. */
+    /**
+     * Runs full-disk vacuums, which can take hours, so that they do not block the periodic task. Also accessed after
+     * the task has ended.
+     */
     private Optional<Thread> vacuumThread = Optional.empty();
 
     private DiskMaintenance(
@@ -82,8 +88,8 @@ final class DiskMaintenance implements AutoCloseable {
 
     private void checkVolumes() {
         try {
-            // Check on every run: within a minute, fast clients could use up the reserved space that a vacuum needs to
-            // reclaim the rest.
+            // Check free space on every run: within a minute, fast clients could use up the headroom that a vacuum
+            // needs.
             store.checkSpace();
             boolean changed = store.checkPresence();
             if (!store.deleteExpired().isEmpty() || changed) volumesChanged.run();

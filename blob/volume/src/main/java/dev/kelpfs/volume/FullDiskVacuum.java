@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reclaims the space of deleted files on a full disk. Masters vacuum only writable volumes, because read-only ones may
- * be in transit to another server. A full disk has no writable volumes, so it would otherwise stay full no matter what
- * is deleted.
+ * Reclaims the space of deleted files on a full disk. Masters vacuum only writable volumes, because a read-only volume
+ * may be in transit to another server. All volumes on a full disk are read-only, so without this class the disk would
+ * stay full even after files are deleted.
  */
 final class FullDiskVacuum {
     private static final Logger LOG = LoggerFactory.getLogger(FullDiskVacuum.class);

@@ -6,15 +6,18 @@ import java.time.Duration;
  * Resource limits for a volume server.
  *
  * @param fileBytes maximum upload size
- * @param concurrentUploadBytes total {@code Content-Length} of in-flight uploads above which new ones wait; 0 for no
+ * @param concurrentUploadBytes total {@code Content-Length} of in-flight uploads above which new uploads wait; 0 for no
  *     limit
- * @param concurrentDownloadBytes total size of in-flight downloads above which new ones wait; 0 for no limit
- * @param uploadWait how long an upload waits on that limit before it is rejected with 429
- * @param downloadWait the equivalent for downloads; a read that times out waiting for image memory is rejected with 503
+ * @param concurrentDownloadBytes total size of in-flight downloads above which new downloads wait; 0 for no limit
+ * @param uploadWait how long an upload waits for {@code concurrentUploadBytes} before it is rejected with 429
+ * @param downloadWait like {@code uploadWait}, for downloads; a read that times out waiting for image memory is
+ *     rejected with 503
  * @param idle idle timeout for connections
- * @param bodyMemoryBytes memory for the bodies of all in-flight uploads; beyond it, uploads wait and then get 503
+ * @param bodyMemoryBytes memory for the bodies of all in-flight uploads; when it is exhausted, uploads wait and then
+ *     get 503
  * @param imageMemoryBytes heap for all images being transformed or sent
- * @param manifestMemoryBytes heap for the manifests of all chunked files being sent; beyond it, reads get 503
+ * @param manifestMemoryBytes heap for the manifests of all chunked files being sent; when it is exhausted, reads get
+ *     503
  * @param vacuumBytesPerSecond read rate limit per vacuum; 0 for no limit
  * @param scrubBytesPerSecond read rate limit per scrub; 0 for no limit
  * @param backgroundScrubBytesPerSecond read rate of the periodic background scrub; 0 disables it
@@ -53,7 +56,10 @@ public record Limits(
             0,
             5 * MIB);
 
-    /** A record's body length, which includes the metadata, is stored as a signed 32-bit number. */
+    /**
+     * Upper bound on the file size limit: a record's body length, which includes the metadata, is stored as a signed
+     * 32-bit integer.
+     */
     private static final long MAX_FILE_BYTES = Integer.MAX_VALUE - MIB;
 
     public Limits {

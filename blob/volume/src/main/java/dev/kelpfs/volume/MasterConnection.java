@@ -100,8 +100,8 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
     }
 
     /**
-     * Returns a message for administrators if a leader from another cluster is currently being rejected, otherwise an
-     * empty string.
+     * Returns an operator-facing message if this server is currently rejecting a leader from another cluster, otherwise
+     * an empty string.
      */
     String rejection() {
         HeartbeatLoop loop = heartbeat;

@@ -14,8 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs a warning if the masters list volumes for this server that it does not have, as happens after starting without
- * one of its disks. Only the masters remember such volumes, and SeaweedFS masters do not. Not thread-safe.
+ * Logs a warning if the masters expect volumes on this server that are not present, for example after a start with an
+ * unmounted disk. Only Kelp masters track such volumes; SeaweedFS masters and the volume server itself do not. Not
+ * thread-safe.
  */
 final class MissingVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(MissingVolumes.class);

@@ -8,9 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Filters out unusable data directories, such as after a disk failure, so that the volumes in the others are still
- * served. The master reports the skipped directory's volumes as missing. On the first start all directories must be
- * usable, because a typo is then the more likely cause.
+ * Filters out unusable data directories, for example after a disk failure, so that the volumes in the remaining
+ * directories are still served. The master reports the skipped directory's volumes as missing. On the first start all
+ * directories must be usable, because an unusable one is then most likely a typo.
  */
 final class UsableDirectories {
     private static final Logger LOG = LoggerFactory.getLogger(UsableDirectories.class);

@@ -5,8 +5,8 @@ import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
 
 /**
- * Starts volume servers. A server handles reads and writes immediately, whether or not a master responds. It reports
- * problems through health checks and status rather than stopping.
+ * Starts volume servers. A server handles reads and writes immediately, even if no master is reachable. Problems are
+ * reported through health checks and the status endpoint and do not stop the server.
  */
 public final class VolumeServer {
     /** The name of the read-only port, for {@link Server#port}. */

@@ -25,26 +25,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warms up the JIT compiler for small uploads and reads by having the server send itself such requests after startup.
- * They follow the normal request path from socket to files, but use a separate volume, socket and metrics. That
- * volume's files are unlinked as soon as they are open, are never synced, and disappear with it.
+ * Warms up the JIT compiler by having the server send itself small uploads and reads after startup. The requests follow
+ * the normal path from socket to disk, but use a separate volume, socket and metrics registry. The scratch volume's
+ * files are unlinked as soon as they are open and are never synced.
  *
- * <p>The warm-up stops as soon as real traffic arrives, since that compiles exactly what it needs; otherwise the
- * compiler could be busy with uploads on a server that only serves reads. Thread-safe.
+ * <p>The warm-up stops as soon as real traffic arrives, since real traffic triggers the right JIT compilations;
+ * otherwise the compiler could be busy with the upload path on a server that only serves reads. Thread-safe.
  */
 final class WarmUp implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final VolumeId VOLUME = new VolumeId(1);
     private static final String DIRECTORY = ".warm-up";
-    /** Gives the server time to register with its master first. */
+    /** Initial delay, which gives the server time to register with its master. */
     private static final long DELAY_MILLIS = 100;
-    /** Enough for the JIT compilers, since the startup cache tells them which methods are hot. */
+    /**
+     * Number of rounds. This suffices because the startup cache already tells the JIT compilers which methods are hot.
+     */
     private static final int ROUNDS = 2_400 / WarmUpClient.CONNECTIONS;
 
     private static final int ROUNDS_PER_CHECK = 10;
     private static final Duration MAX_DURATION = Duration.ofSeconds(5);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
-    /** Number of requests to ignore, since some may be health checks. */
+    /** Number of user requests up to which the server still counts as idle, since some may be health checks. */
     private static final int MAX_IDLE_REQUESTS = 20;
 
     private final StoreEnvironment environment;
@@ -54,7 +56,7 @@ final class WarmUp implements AutoCloseable {
     private @Nullable Thread thread;
 
     /**
-     * Serves a scratch store on a Unix socket in the same way as the real one, but without metrics or authentication.
+     * Serves a scratch store on a Unix socket through the normal HTTP routes, but without metrics or authentication.
      */
     @FunctionalInterface
     interface Port {
@@ -103,7 +105,7 @@ final class WarmUp implements AutoCloseable {
             try {
                 serve(store, directory);
             } finally {
-                // Unmount without syncing, which closing the store would do.
+                // Unmount explicitly, because closing the store would sync the volume.
                 volume.unmount(false);
             }
         } finally {

@@ -17,7 +17,7 @@ import java.util.Random;
 
 /**
  * Sends the requests for a {@link WarmUp}. In each round, every connection uploads a 1 KiB file and reads it back; half
- * of them use multipart forms. Not thread-safe, except for {@link #close}.
+ * of the connections use multipart forms. Not thread-safe, except for {@link #close}.
  */
 final class WarmUpClient implements AutoCloseable {
     static final int CONNECTIONS = 8;
@@ -72,7 +72,7 @@ final class WarmUpClient implements AutoCloseable {
     }
 
     /**
-     * Runs more rounds.
+     * Runs the given number of additional rounds.
      *
      * @throws IOException if a request was rejected or the server closed the connections
      */
@@ -98,8 +98,8 @@ final class WarmUpClient implements AutoCloseable {
     }
 
     /**
-     * Responses are small enough to arrive in one read. If one does not, its remainder is mistaken for the next
-     * response, which is harmless here.
+     * Reads one response per connection. Responses are small enough to arrive in a single read; any remainder is
+     * mistaken for the next response, which is harmless for a warm-up.
      */
     private void awaitResponses() throws IOException {
         for (SocketChannel connection : connections) {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 
 /**
  * Buffers the bytes of one chunk as they arrive. The buffer grows on demand, so a slow stream uses little memory; if no
- * memory is available, the chunk is cut short. Not thread-safe. Close it once the chunk is stored.
+ * memory is available, the chunk ends early and is smaller. Not thread-safe. Close the buffer once the chunk is stored.
  */
 final class ChunkBuffer implements AutoCloseable {
     private static final int INITIAL_BYTES = 64 << 10;

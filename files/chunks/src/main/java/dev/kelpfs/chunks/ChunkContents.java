@@ -10,7 +10,10 @@ import java.io.InputStream;
 
 /** Reads, decrypts and decompresses individual chunks. Thread-safe. */
 final class ChunkContents {
-    /** Chunks are stored compressed only if that is smaller, so this is enough for the gzip header and trailer. */
+    /**
+     * Allowance for a stored chunk being larger than its declared size. Chunks are compressed only if that makes them
+     * smaller, so this is enough for the gzip header and trailer.
+     */
     private static final int SLACK_BYTES = 1 << 10;
 
     private static final int MAX_ENCRYPTED_BYTES = 256 << 20;
@@ -41,7 +44,7 @@ final class ChunkContents {
      * Opens a byte range of a chunk.
      *
      * @param length at least 1
-     * @param share a reservation of {@link #memoryFor} bytes; closed along with the stream, or by this method on
+     * @param reservation a reservation of {@link #memoryFor} bytes; closed along with the stream, or by this method on
      *     failure
      */
     InputStream open(FileChunk chunk, long offset, long length, ChunkMemory.Share share) throws IOException {
@@ -57,7 +60,7 @@ final class ChunkContents {
         }
     }
 
-    /** A stream that releases its memory share when closed. */
+    /** A stream that releases its memory reservation when closed. */
     private static final class ShareReleasingStream extends FilterInputStream {
         private final ChunkMemory.Share share;
 

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Reads a byte range of a file from the visible extents of its chunks, prefetching upcoming chunks. Not thread-safe.
  */
 final class ChunkInputStream extends InputStream {
-    /** Maximum number of chunks opened ahead. Only small chunks need several; one is enough for large chunks. */
+    /**
+     * Maximum number of prefetched chunks. Only small chunks reach this limit; for large chunks, prefetching one is
+     * enough.
+     */
     private static final int MAX_PREFETCHED = 8;
 
     private static final long MAX_PREFETCHED_BYTES = 8 << 20;
@@ -31,7 +34,7 @@ final class ChunkInputStream extends InputStream {
     private final Deque<Opening> ahead = new ArrayDeque<>();
     private long bytesAhead;
     private long position;
-    /** The extent following those in {@code ahead}, if already known. */
+    /** The extent that follows the prefetched extents, if already known. */
     private @Nullable Extent next;
 
     private @Nullable Extent current;
@@ -119,8 +122,8 @@ final class ChunkInputStream extends InputStream {
         if (extent == null) return null;
         // No chunk is open, so waiting for memory cannot deadlock.
         ChunkMemory.Share share = memory.acquire(ChunkContents.memoryFor(extent.chunk()));
-        // Open before prefetching: a server may limit in-flight reads, and the prefetched chunks would hold that quota
-        // until this one has been read.
+        // Open this chunk before prefetching: a server may limit in-flight reads, and prefetched chunks could hold the
+        // entire quota while this read waits for it.
         in = open(extent, share);
         prefetch();
         return extent;

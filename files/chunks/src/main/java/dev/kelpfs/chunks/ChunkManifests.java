@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Creates and reads chunk manifests, which are chunks containing a list of chunks and keep the entries of very large
- * files small. A manifest spans the bytes from its first chunk to its last. Thread-safe.
+ * Creates and reads chunk manifests. A manifest is a chunk that contains a list of chunks, which keeps the entries of
+ * very large files small. It spans the byte range from its first chunk to its last. Thread-safe.
  *
  * <p>Source: docs/protocol/chunks.md, Chunk lists.
  */
@@ -29,7 +29,10 @@ public final class ChunkManifests {
     private static final int MAX_BYTES = 64 << 20;
     private static final int MAX_DEPTH = 8;
 
-    /** A list of 10,000 chunks takes about 3 MB. A sequential reader with prefetching needs two. */
+    /**
+     * Maximum number of cached manifests. A manifest of 10,000 chunks takes about 3 MB, and a sequential reader with
+     * prefetching needs two manifests at a time.
+     */
     private static final int MAX_CACHED_MANIFESTS = 2;
 
     private final ChunkContents contents;

@@ -4,10 +4,11 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits the memory that all uploads and downloads in a process use for whole chunks. Requests are granted in FIFO
+ * Limits the memory that all uploads and downloads in a process use for buffering chunks. Requests are granted in FIFO
  * order. Thread-safe.
  *
- * <p>To prevent deadlocks, a thread must not wait for a share while holding another. {@link Share#tryGrow} never waits.
+ * <p>To prevent deadlocks, a thread must not wait for a reservation while holding another. {@link Reservation#tryGrow}
+ * never waits.
  */
 public final class ChunkMemory {
     private static final int UNIT_BYTES = 1 << 10;
@@ -35,7 +36,8 @@ public final class ChunkMemory {
         }
 
         /**
-         * Grows the share to the given size if the memory is available and no other thread is waiting. Never blocks.
+         * Grows the reservation to the given size if the memory is available and no other thread is waiting. Never
+         * blocks.
          */
         boolean tryGrow(long bytes) {
             int extraUnits = unitsOf(bytes) - held;
@@ -52,7 +54,7 @@ public final class ChunkMemory {
         }
     }
 
-    /** Blocks until a share is available. A request above the limit is granted all of the memory. */
+    /** Reserves memory, blocking until it is available. A request above the limit is granted all of the memory. */
     Share acquire(long bytes) throws InterruptedIOException {
         int wanted = unitsOf(bytes);
         try {
@@ -64,7 +66,7 @@ public final class ChunkMemory {
         }
     }
 
-    /** Returns an empty share that can be grown later. */
+    /** Returns an empty reservation that can be grown later. */
     Share emptyShare() {
         return new Share(0);
     }

@@ -69,7 +69,7 @@ final class ChunkUpload {
             long offset = plan.offset() + bytes;
             bytes += buffer.length();
             md5.update(buffer.content());
-            // At this point the stream's digest equals the digest of its first chunk.
+            // For the first chunk, reuse the running MD5 of the stream, which at this point equals the chunk's MD5.
             Optional<byte[]> digest = chunks.isEmpty() ? Optional.of(digestSoFar()) : Optional.empty();
             if (ended) {
                 chunks.add(CompletableFuture.completedFuture(writer.store(buffer.content(), digest, offset, plan)));
@@ -121,7 +121,7 @@ final class ChunkUpload {
         }
     }
 
-    /** Waits until all chunks are stored. */
+    /** Waits for all pending uploads and returns the chunks that were stored successfully. */
     private List<FileChunk> stored() {
         List<FileChunk> stored = new ArrayList<>();
         for (CompletableFuture<FileChunk> chunk : chunks) {

@@ -15,8 +15,8 @@ import java.util.Collection;
 
 /**
  * Stores chunks on a cluster's volume servers through a {@link KelpClient}. The client must not split files itself
- * ({@code withChunksOf(0)}), and should read deleted files ({@code withDeletedFiles()}) because a reader may have
- * looked up an entry just before it was replaced.
+ * ({@code withChunksOf(0)}), and should be allowed to read deleted files ({@code withDeletedFiles()}) because a reader
+ * may have looked up an entry just before it was replaced.
  *
  * <p>Chunks are stored without a name or media type so that volume servers do not interpret them; image rotation, for
  * example, would alter the data.
@@ -41,16 +41,16 @@ public final class ClusterChunkStore implements ChunkStore {
     /**
      * Stores a chunk under a new id, reporting each assigned id.
      *
-     * @param ids notified of each id before anything is stored under it; if it fails, the upload fails
+     * @param ids notified of each id before any data is stored under it; if this callback fails, the upload fails
      */
     public FileId put(StoredForm chunk, Placement placement, AssignedIds ids) throws IOException {
         return client.put(fileOf(chunk), placement, ids).id();
     }
 
     /**
-     * Stores a chunk under a reserved id, or under a new one if the reserved id's server fails.
+     * Stores a chunk under a reserved id, or under a new id if the reserved id's server fails.
      *
-     * @param ids notified of each new id before anything is stored under it; if it fails, the upload fails
+     * @param ids notified of each new id before any data is stored under it; if this callback fails, the upload fails
      */
     public FileId put(StoredForm chunk, Assignment reserved, AssignedIds ids) throws IOException {
         return client.put(fileOf(chunk), reserved, ids).id();

@@ -20,14 +20,17 @@ import java.util.zip.GZIPOutputStream;
  * <p>Source: docs/protocol/chunks.md, Compression.
  */
 final class Compression {
-    /** Below this size, compression saves less than a disk page and takes as long as storing the chunk. */
+    /**
+     * Minimum size for compression. Compressing a smaller chunk would save less than a disk page and take as long as
+     * storing it.
+     */
     private static final int MIN_BYTES = 2 << 10;
 
     private static final int MIN_BYTES_TO_SAMPLE = 16 << 10;
     private static final int SAMPLE_BYTES = 4 << 10;
     private static final int TEXT_BYTES = 512;
     private static final int BUFFER_BYTES = 8 << 10;
-    /** PDF files look like text but are already compressed. */
+    /** Magic prefix of PDF files, which look like text but are already compressed. */
     private static final String PDF = "%PDF-";
 
     private static final String OCTET_STREAM = "application/octet-stream";

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.function.Consumer;
 
 /**
- * Implements the write order used for every file: store the content first, then the entry that references it. If the
+ * Enforces the write order used for every file: store the content first, then the entry that references it. If the
  * entry is rejected, the content is deleted. If the outcome of the entry write is unknown, the content is kept because
  * the entry may reference it.
  */

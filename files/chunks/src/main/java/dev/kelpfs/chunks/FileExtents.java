@@ -17,7 +17,7 @@ final class FileExtents {
     private final List<FileChunk> chunks;
     private final long end;
     private final Deque<Extent> known = new ArrayDeque<>();
-    /** End of the range covered by {@code known}. */
+    /** End offset of the range whose extents have been resolved. */
     private long position;
 
     FileExtents(ChunkManifests manifests, List<FileChunk> chunks, long start, long end) {

@@ -12,8 +12,8 @@ import java.util.Set;
 
 /**
  * Determines which chunk is visible at each byte of a file: of all chunks covering the byte, the one with the highest
- * {@code modified_ts_ns} wins, and ties go to the later one in the list. Empty chunks are ignored, and uncovered bytes
- * are zeros. Stateless.
+ * {@code modified_ts_ns} wins, and ties go to the chunk that is later in the list. Empty chunks are ignored, and
+ * uncovered bytes read as zeros. Stateless.
  *
  * <p>Manifests are ignored because they hold no file data; resolve them first with {@link ChunkManifests}.
  *

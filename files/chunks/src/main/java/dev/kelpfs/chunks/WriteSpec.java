@@ -31,7 +31,7 @@ public record WriteSpec(
         Inlining inlining) {
     /** Media type for data that must never be compressed, because it may be read in ranges or is encrypted. */
     public static final String NOT_COMPRESSED = "application/x-uncompressed";
-    /** Maximum size of inline content, limited because entries are always read and written whole. */
+    /** Maximum size of inline content. Kept small because an entry is always read and written in full. */
     public static final int MAX_INLINE_BYTES = 1 << 20;
 
     /**
@@ -43,7 +43,7 @@ public record WriteSpec(
             String collection, String replication, String diskType, String dataCenter, String rack, String dataNode) {
         public static final Place ANY = new Place("", "", "", "", "", "");
 
-        /** Converts a placement. */
+        /** Creates a {@code Place} with the same constraints as the given placement. */
         public static Place of(Placement placement) {
             return new Place(
                     placement.collection().text(),

@@ -16,8 +16,8 @@ public final class ContentAttributes {
     private ContentAttributes() {}
 
     /**
-     * Removes these attributes from a file whose content is modified outside a gateway. Otherwise caches would mistake
-     * the new content for the old, and clients that verify checksums would reject it.
+     * Removes these attributes from a file whose content is modified outside an S3 gateway. Otherwise the stale ETag
+     * would make caches serve the old content, and clients that verify checksums would reject the new content.
      */
     public static Entry.Builder remove(Entry.Builder file) {
         for (String name : List.copyOf(file.getExtendedMap().keySet())) {

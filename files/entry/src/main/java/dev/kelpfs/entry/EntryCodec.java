@@ -5,8 +5,8 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 
 /**
- * Encodes entries for metadata stores as the serialized message without its name, which is part of the key. All stores
- * use this format, including SeaweedFS's. Source: docs/protocol/filer.md, Stored entries.
+ * Encodes entries for metadata stores. The stored value is the serialized protobuf message without the name, which is
+ * part of the key. All stores use this format, including SeaweedFS's. Source: docs/protocol/filer.md, Stored entries.
  */
 public final class EntryCodec {
     private EntryCodec() {}

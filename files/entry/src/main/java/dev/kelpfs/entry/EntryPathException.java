@@ -19,7 +19,7 @@ public final class EntryPathException extends IllegalArgumentException {
         return new EntryPathException(message, true);
     }
 
-    /** Returns whether the only problem is the length, which protocols report as a separate error. */
+    /** Returns whether the path or name is merely too long, which protocols report with a separate error code. */
     public boolean isTooLong() {
         return tooLong;
     }

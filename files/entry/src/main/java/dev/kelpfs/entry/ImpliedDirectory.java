@@ -5,13 +5,13 @@ import dev.kelpfs.wire.filer.Entry;
 import java.util.Optional;
 
 /**
- * Directories that were never explicitly created, above files written with {@code skip_check_parent_directory}.
- * Listings and walks include them; otherwise backups and full scans would miss the files beneath, and their data would
- * be considered unused. Single-entry lookups and exclusive creates treat them as nonexistent, as those writers expect.
- * Source: docs/protocol/filer.md, Directories and buckets.
+ * Implied directories: parents of files written with {@code skip_check_parent_directory} that were never explicitly
+ * created. Listings and walks include them; otherwise backups and full scans would miss the files beneath, and the data
+ * of those files would be considered unused. Single-entry lookups and exclusive creates treat implied directories as
+ * nonexistent, as clients that set this flag expect. Source: docs/protocol/filer.md, Directories and buckets.
  */
 public final class ImpliedDirectory {
-    /** Extended attribute that holds the directory's path. */
+    /** Extended attribute that marks a directory as implied. Its value is the directory's path. */
     private static final String KEY = "Kelp-Implied-Directory";
 
     private ImpliedDirectory() {}
@@ -43,7 +43,7 @@ public final class ImpliedDirectory {
         return isImplied(entry) ? entry.toBuilder().removeExtended(KEY).build() : entry;
     }
 
-    /** Filters out an implied directory. */
+    /** Returns the entry, or empty if it is an implied directory. */
     public static Optional<Entry> hide(Optional<Entry> entry) {
         return entry.filter(found -> !isImplied(found));
     }

@@ -9,11 +9,11 @@ import java.util.Set;
  * <p>Source: docs/protocol/s3.md, Object Lock.
  */
 public final class LockAttributes {
-    /** {@code GOVERNANCE} or {@code COMPLIANCE}. */
+    /** The retention mode: {@code GOVERNANCE} or {@code COMPLIANCE}. */
     public static final String MODE = "Seaweed-X-Amz-Object-Lock-Mode";
     /** The end of the retention period, in seconds since the epoch. */
     public static final String UNTIL = "Seaweed-X-Amz-Retention-Until-Date";
-    /** {@code ON} or {@code OFF}. */
+    /** The legal hold status: {@code ON} or {@code OFF}. */
     public static final String HOLD = "Seaweed-X-Amz-Legal-Hold";
 
     public static final Set<String> ALL = Set.of(MODE, UNTIL, HOLD);

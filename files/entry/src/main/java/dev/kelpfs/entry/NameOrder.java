@@ -15,7 +15,7 @@ public final class NameOrder implements Comparator<String> {
             char a = one.charAt(i);
             char b = other.charAt(i);
             if (a == b) continue;
-            // Surrogates would otherwise sort before U+E000 and above, although their code points are larger.
+            // In UTF-16 order, surrogates sort before U+E000 to U+FFFF, although their code points are larger.
             boolean isSupplementary = Character.isSurrogate(a);
             return isSupplementary == Character.isSurrogate(b) ? Character.compare(a, b) : isSupplementary ? 1 : -1;
         }

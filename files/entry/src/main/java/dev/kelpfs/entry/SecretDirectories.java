@@ -15,9 +15,9 @@ public final class SecretDirectories {
 
     private SecretDirectories() {}
 
-    /** Returns whether a path is a secret directory or lies beneath one. */
+    /** Returns whether a path is a secret directory or is inside a secret directory. */
     public static boolean contains(EntryPath path) {
-        // Runs on every request; a stream would take as long as reading the file.
+        // Hot path: use a loop, because a Java stream would cost as much as reading the file.
         for (EntryPath secret : ALL) {
             if (path.equals(secret) || path.isBelow(secret)) return true;
         }

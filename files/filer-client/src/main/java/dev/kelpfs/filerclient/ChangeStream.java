@@ -40,10 +40,10 @@ public final class ChangeStream implements AutoCloseable {
     }
 
     /**
-     * Blocks until the next response arrives. It contains one event, plus more in {@code events} if the request allows
-     * batching.
+     * Blocks until the next response arrives. A response contains one event, plus more in {@code events} if the request
+     * allows batching.
      *
-     * @return empty if the stream has ended, as it does at {@code until_ns}
+     * @return empty if the stream has ended, for example on reaching {@code until_ns}
      * @throws FilerException if the connection was lost, the filer rejected the request, or the stream was closed
      */
     public Optional<SubscribeMetadataResponse> next() throws FilerException {

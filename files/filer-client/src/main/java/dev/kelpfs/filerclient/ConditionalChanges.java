@@ -72,7 +72,8 @@ public final class ConditionalChanges {
     }
 
     /**
-     * Like {@link #modify}, but for callers that delete their new chunks after a rejection.
+     * Like {@link #modify}, but returns a rejection only if nothing was changed, so that the caller can safely delete
+     * its new chunks.
      *
      * @throws FilerException also if the rejection follows an attempt that got no response and may have taken effect
      */
@@ -91,7 +92,7 @@ public final class ConditionalChanges {
         return request.hasAppendedAt() ? RetrySafety.UNSAFE : RetrySafety.SAFE;
     }
 
-    /** Sends a request and returns a rejection only if it guarantees that nothing was changed. */
+    /** Sends a request, and returns a rejection only if it is certain that nothing was changed. */
     private EntryOutcome callUnambiguously(
             String operation, RetrySafety repeat, FilerCalls.Request<EntryOutcome> request) throws FilerException {
         int[] attempts = new int[1];
@@ -117,7 +118,8 @@ public final class ConditionalChanges {
     }
 
     /**
-     * Like {@link #transact}, but for S3 gateways, which authorize bypassing a GOVERNANCE mode object lock themselves.
+     * Like {@link #transact}, but may override GOVERNANCE mode object locks. For S3 gateways, which perform their own
+     * authorization for the bypass.
      */
     public <T> T transactObjects(Collection<String> paths, Transaction.Step<T> step) throws IOException {
         return transact(

@@ -141,8 +141,8 @@ public final class FileData implements AutoCloseable {
     }
 
     /**
-     * Stores file content according to the filer's rules, then runs the step that creates its entry. If the entry is
-     * rejected, the content is deleted.
+     * Stores file content according to the filer's rules, then runs the step that creates the file's entry. If the
+     * entry is rejected, the content is deleted.
      *
      * @param content read to the end but not closed
      * @param preparation validates the content once it is fully stored
@@ -182,8 +182,8 @@ public final class FileData implements AutoCloseable {
     }
 
     /**
-     * Returns the inlining threshold. Mirrors the filer's behavior for HTTP uploads, except for its configured size
-     * threshold, which it does not expose.
+     * Returns the size below which content is stored inline. Mirrors the filer's behavior for HTTP uploads, except that
+     * the filer's configured size threshold is not available to clients.
      */
     private static int inlineBelowBytes(String path, WriteSpec terms) {
         boolean isInline = terms.inlining() == Inlining.WANTED
@@ -368,7 +368,7 @@ public final class FileData implements AutoCloseable {
         };
     }
 
-    /** Called by the owner of the filer client. */
+    /** Closes the cluster client. Called when the owning {@link FilerClient} is closed. */
     @Override
     public synchronized void close() {
         if (cluster != null) cluster.client.close();

@@ -17,8 +17,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends requests to the filer that last responded, failing over to the next one if it is unreachable. A request that
- * may have reached a filer is retried only if it is idempotent. Thread-safe; all calls block.
+ * Sends requests to the filer that last responded, failing over to the next filer if that one is unreachable. A request
+ * that may have reached a filer is retried only if it is idempotent. Thread-safe; all calls block.
  */
 final class FilerCalls {
     private static final long INITIAL_BACKOFF_MILLIS = 100;
@@ -50,7 +50,7 @@ final class FilerCalls {
     }
 
     /**
-     * Like {@link #call(String, List, RetrySafety, Request)}, for a request without paths or one that only Kelp filers
+     * Like {@link #call(String, List, RetrySafety, Request)}, for requests that have no paths or that only Kelp filers
      * support.
      */
     <A> A call(String operation, RetrySafety repeat, Request<A> request) throws FilerException {
@@ -62,7 +62,7 @@ final class FilerCalls {
      *
      * @param operation describes the request in error messages
      * @param paths the absolute paths in the request; needed to classify SeaweedFS's errors
-     * @throws FilerException if a filer refused it, or none was reached within the retry timeout
+     * @throws FilerException if a filer rejected the request, or no filer was reached within the retry timeout
      */
     <A> A call(String operation, List<String> paths, RetrySafety repeat, Request<A> request) throws FilerException {
         Ticker ticker = options.ticker();

@@ -116,7 +116,7 @@ public final class FilerClient implements AutoCloseable {
     /**
      * Checks that a filer responds, for callers that cannot wait for the full request timeout.
      *
-     * @throws FilerException if no filer responds within the longer of this limit and the retry timeout
+     * @throws FilerException if no filer responds within {@code limit} or the retry timeout, whichever is longer
      */
     public void requireReachable(Duration limit) throws FilerException {
         calls.call(
@@ -191,7 +191,7 @@ public final class FilerClient implements AutoCloseable {
         return create(request, (filer, address) -> filer.createEntry(request));
     }
 
-    /** Like {@link #create}, but for a complete file, which path rules may protect from now on. */
+    /** Like {@link #create}, but marks the file as complete, so that write-once path rules start to apply. */
     public CreateEntryResponse createComplete(CreateEntryRequest request) throws FilerException {
         return create(
                 request,
@@ -309,7 +309,7 @@ public final class FilerClient implements AutoCloseable {
     /**
      * Ensures that a file is readable, fetching its content first if it exists only in remote storage.
      *
-     * @return the entry with its data
+     * @return the entry, with its content available in the cluster
      */
     public Entry withContent(String path, Entry entry) throws FilerException {
         return EntryContent.isRemoteOnly(entry) ? fetchRemote(path) : entry;
@@ -365,7 +365,7 @@ public final class FilerClient implements AutoCloseable {
     /**
      * Assigns a file id for new data belonging to the file at a path.
      *
-     * @param wanted empty fields are determined by the filer's path rules
+     * @param requested the placement; empty fields are determined by the filer's path rules
      */
     AssignedData assign(String path, Placement wanted) throws FilerException {
         AssignVolumeRequest request = AssignVolumeRequest.newBuilder()

@@ -101,8 +101,8 @@ public record FilerClientOptions(
     }
 
     /**
-     * Returns options for servers whose own clients are waiting: requests are retried long enough to ride out a filer
-     * restart, but fail fast later in an outage.
+     * Returns options for use in a server that has clients waiting on it: requests are retried long enough to ride out
+     * a filer restart, but fail fast once an outage has lasted longer.
      */
     public FilerClientOptions forServer() {
         return new FilerClientOptions(
@@ -168,7 +168,7 @@ public record FilerClientOptions(
                 sharesRetryTimeout);
     }
 
-    /** Sets the chunk size for new files; 0 uses the filer's. */
+    /** Sets the chunk size for new files; 0 uses the filer's default. */
     public FilerClientOptions withChunksOf(int bytes) {
         return new FilerClientOptions(
                 filers,

@@ -47,7 +47,7 @@ public final class FilerException extends IOException implements Rejection {
     private final String explanation;
     private final boolean isAfterUnansweredAttempt;
 
-    /** Creates a rejection with the filer's own message. */
+    /** Creates an exception for a rejected request, using the filer's message verbatim. */
     public FilerException(Reason reason, String message) {
         super(message);
         this.reason = reason;
@@ -68,7 +68,7 @@ public final class FilerException extends IOException implements Rejection {
     private FilerException(Reason reason, String message, String explanation, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = reason;
-        // This may be any metadata store error, which could reveal a database address.
+        // Hide the details of a generic rejection: it may be a metadata store error that reveals a database address.
         this.explanation = reason == Reason.REJECTED ? SEE_LOGS : explanation;
         this.isAfterUnansweredAttempt = false;
     }
@@ -81,8 +81,8 @@ public final class FilerException extends IOException implements Rejection {
     }
 
     /**
-     * Returns this rejection annotated with an earlier attempt that got no response, which may itself have caused the
-     * rejection.
+     * Returns a copy of this rejection, noting that an earlier attempt got no response. That attempt may have taken
+     * effect and caused the rejection.
      */
     FilerException afterUnansweredAttempt() {
         return new FilerException(this);
@@ -139,8 +139,8 @@ public final class FilerException extends IOException implements Rejection {
     }
 
     /**
-     * Maps the few codes that SeaweedFS sends in a {@code CreateEntry} response; returns {@code fallback} for any
-     * other.
+     * Maps an error code from a SeaweedFS {@code CreateEntry} response; returns {@code fallback} if there is no
+     * equivalent.
      */
     static ErrorCode codeOf(FilerError code, ErrorCode fallback) {
         return switch (code) {

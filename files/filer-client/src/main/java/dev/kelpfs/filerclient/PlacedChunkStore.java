@@ -21,7 +21,7 @@ import java.util.List;
  * path.
  */
 final class PlacedChunkStore implements ChunkStore {
-    /** Each retry requests a new volume from the filer. */
+    /** Maximum number of upload attempts. Each retry requests a new assignment from the filer. */
     private static final int MAX_ATTEMPTS = 3;
 
     private final FilerClient filer;

@@ -22,8 +22,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Atomically reads and modifies several filer entries. Every entry it touches stays locked until the transaction ends.
- * Confined to the thread that runs the {@link Step}.
+ * Atomically reads and modifies several filer entries. Every entry that the transaction touches stays locked until it
+ * ends. Confined to the thread that runs the {@link Step}.
  *
  * <p>Source: docs/protocol/filer.md, Gateway transactions.
  */
@@ -183,7 +183,9 @@ public final class Transaction {
                 .setPut(PlacedEntry.newBuilder().setPath(path).setEntry(entry)));
     }
 
-    /** Like {@link #put}, but for incomplete data such as an upload part, which path rules do not protect. */
+    /**
+     * Like {@link #put}, but for incomplete data, such as an upload part, to which write-once path rules do not apply.
+     */
     public void putUnfinished(String path, Entry entry) {
         send(TransactionRequest.newBuilder()
                 .setPut(PlacedEntry.newBuilder().setPath(path).setEntry(entry).setIsUnfinished(true)));

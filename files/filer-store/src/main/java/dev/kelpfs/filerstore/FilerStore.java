@@ -48,8 +48,8 @@ public interface FilerStore extends AutoCloseable {
     /**
      * Checks that a directory tree can be listed.
      *
-     * @throws IOException if this directory or a descendant is stored without a listing, and so cannot be renamed with
-     *     its contents
+     * @throws IOException if the store keeps no listing for this directory or a descendant, in which case the tree
+     *     cannot be renamed
      */
     default void requireListableTree(String directory) throws IOException {}
 
@@ -65,8 +65,9 @@ public interface FilerStore extends AutoCloseable {
     void write(List<RowChange> changes) throws IOException;
 
     /**
-     * Returns the maximum number of changes that {@link #write} applies atomically: all or none, and visible to readers
-     * at the same instant. At least 1. The filer journals larger batches first and completes them after a crash.
+     * Returns the maximum number of changes that {@link #write} applies atomically, meaning all or nothing and visible
+     * to readers at the same instant. At least 1. The filer writes larger batches to a journal first and replays them
+     * after a crash.
      */
     int maxAtomicChanges();
 

@@ -10,9 +10,9 @@ import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Batches single-row reads from many threads into few database requests. A read that arrives while other requests are
- * in flight waits for one to finish, and is then sent together with all other waiting reads. Concurrent reads therefore
- * need few requests, while a lone read is not delayed. Thread-safe.
+ * Batches single-row reads from many threads into fewer database requests. A read that arrives while the maximum number
+ * of requests is in flight waits for one of them to finish, and is then sent together with all other waiting reads.
+ * Concurrent reads are therefore coalesced, while an uncontended read is not delayed. Thread-safe.
  *
  * @param <K> the row key type
  */
@@ -28,7 +28,7 @@ public final class GroupedReads<K> {
         /**
          * Reads rows.
          *
-         * @return their values, in key order
+         * @return the row values, in the same order as the keys
          */
         List<Optional<byte[]>> read(List<K> keys) throws IOException;
     }
@@ -45,7 +45,7 @@ public final class GroupedReads<K> {
 
         @Nullable
         IOException failure;
-        /** Whether a request has claimed this row. */
+        /** Whether this row has been added to a request batch. */
         volatile boolean isClaimed;
 
         volatile boolean done;
@@ -112,7 +112,7 @@ public final class GroupedReads<K> {
                 each.done = true;
                 each.wakeUps.release();
             }
-            // A thread that arrived in the meantime is waiting and must issue the next request.
+            // Wake a thread that queued a read in the meantime, so that it issues the next request.
             PendingRead<K> next = queue.peek();
             if (next != null) next.wakeUps.release();
         }

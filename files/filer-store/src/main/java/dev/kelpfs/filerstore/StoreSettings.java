@@ -90,7 +90,10 @@ public record StoreSettings(String type, String section, Configuration configura
         }
     }
 
-    /** Rejects a setting that would affect or protect stored data but is not supported in this release. */
+    /**
+     * Throws if the given setting is enabled. Used for settings that would affect or protect stored data but are not
+     * supported in this release.
+     */
     public void rejectUnsupported(String name, String reason) throws ConfigurationException {
         String value = text(name, "");
         if (value.isEmpty() || value.equalsIgnoreCase("false")) return;

@@ -18,13 +18,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deregisters a metadata store from the masters on shutdown if none of its files has data. The masters remember every
- * metadata store and, while it is offline, do not delete data that its files may need. A filer that is repeatedly
- * started with an empty store would otherwise leave a growing list of stores to wait for.
+ * Deregisters a metadata store from the masters on shutdown if none of its files has chunks. The masters track every
+ * metadata store and, while a store is offline, do not delete data that its files may reference. A filer that is
+ * repeatedly started with an empty store would otherwise leave the masters with a growing list of offline stores.
  *
- * <p>No data can need protection afterwards: this process holds the store's lock until it is closed, which happens
- * later, and the ports are already closed. Any process that reopens the store announces it to the masters, which
- * register it as new. If the masters do not respond, they keep the registration.
+ * <p>Deregistering is safe because no new files can appear: the ports are already closed, and this process still holds
+ * the store's lock. Any process that reopens the store announces it to the masters, which register it as new. If the
+ * masters do not respond, they keep the registration.
  */
 final class EmptyStoreDeregistration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EmptyStoreDeregistration.class);
@@ -95,7 +95,7 @@ final class EmptyStoreDeregistration implements AutoCloseable {
             EntryPath directory = directories.remove();
             namespace.list(directory, NameRange.ALL, entry -> {
                 isUsed[0] = entry.getChunksCount() > 0 || ++entries[0] > MAX_ENTRIES;
-                // A file can also have child entries.
+                // Descend into files too, because a file can also have child entries.
                 directories.add(directory.child(entry.getName()));
                 return !isUsed[0];
             });

@@ -64,7 +64,7 @@ public record FilerConfig(
                 EndpointPolicy.CONFIGURED);
     }
 
-    /** Returns a copy with different keys and white list. */
+    /** Returns a copy with different signing keys and white list. */
     public FilerConfig withSecurity(SecuritySettings changed) {
         return new FilerConfig(
                 server.withSecurity(changed),

@@ -120,7 +120,7 @@ public final class FilerServer {
                         environment.random(),
                         environment.fatal())));
         ChangeLog log = ChangeLog.open(store, environment.clock(), environment.random());
-        // Do not run right after startup: other filers may have been down too and still need the events.
+        // Wait one interval before the first run: other filers may have been down too and still need the old events.
         server.addPart(new PeriodicTask(
                         "change log retention",
                         Thread.ofVirtual().name("kelp-filer-retention").factory(),
@@ -158,7 +158,7 @@ public final class FilerServer {
                         config.placement().collection(),
                         chunks,
                         placement)));
-        // Several filers can share a database.
+        // Only for the embedded store: an external database may be shared with other filers.
         if (config.database().isEmpty())
             server.addPart(new EmptyStoreDeregistration(namespace, members, log.signature(), environment.ticker()));
         ChunkMemory memory = new ChunkMemory(CHUNK_MEMORY_BYTES);
@@ -267,7 +267,8 @@ public final class FilerServer {
                 readiness));
         ServerAddress self = server.listen();
         server.addPart(streams);
-        // Closed before the port, whose shutdown waits several seconds for open-ended streams.
+        // Signal open-ended streams to end before the port is closed; otherwise the port's shutdown would wait several
+        // seconds for them.
         server.addPart(() -> isStopping.set(true));
         server.addPart(ClusterVolumeMap.register(
                 ClientOptions.of(config.masters()),

@@ -26,14 +26,14 @@ import org.slf4j.LoggerFactory;
 final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PathRulesFile.class);
     private static final int MAX_BYTES = 8 << 20;
-    /** How long startup waits for the volume servers that hold the file. */
+    /** How long startup waits for the volume servers that hold the rules file. */
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(2);
 
     private final CountDownLatch firstAttempt = new CountDownLatch(1);
     private volatile Optional<PathRules> loaded = Optional.empty();
-    /** Whether requests may arrive. Nothing the filer does before that needs the rules. */
+    /** Whether the filer has started serving requests. No rules are needed before that point. */
     private volatile boolean isServing;
 
     private Thread thread = Thread.ofVirtual().unstarted(() -> {});
@@ -43,7 +43,7 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
         return loaded.orElseGet(() -> isServing ? PathRules.readOnly() : PathRules.NONE);
     }
 
-    /** Loads the file now and after every change. If it cannot be read now, keeps retrying in the background. */
+    /** Loads the rules file now and after every change. If the initial read fails, it is retried in the background. */
     void follow(Namespace namespace, ChangeLog log, ChunkReader chunks) {
         log.watch(PathRules.FILE.parent(), () -> load(namespace, chunks));
         thread = Thread.ofVirtual().name("kelp-filer-rules").start(() -> loadFirst(namespace, chunks));

@@ -18,9 +18,9 @@ public final class StoreImport {
     /**
      * Import statistics.
      *
-     * @param names the number of files and directories copied
-     * @param lost the number of files skipped because their directory has no entry in the old store, so its name is
-     *     unknown
+     * @param entries the number of files and directories copied
+     * @param lost the number of files skipped because their parent directory has no entry in the old store, so their
+     *     path is unknown
      */
     public record Result(long names, long lost) {}
 
@@ -54,13 +54,13 @@ public final class StoreImport {
     }
 
     private static Result copy(Path from, Path work, Disk disk, LongConsumer progress) throws IOException {
-        Path names = work.resolve("store");
-        disk.createPrivateDirectory(names);
+        Path storeDirectory = work.resolve("store");
+        disk.createPrivateDirectory(storeDirectory);
         Map<Path, Long> before = sizes(from, disk);
         Path rows = work.resolve("rows");
         disk.createPrivateDirectory(rows);
         Result copied;
-        try (EntryStore target = RocksDbStore.open(names);
+        try (EntryStore target = RocksDbStore.open(storeDirectory);
                 LevelDbMetadata old = LevelDbMetadata.open(from, rows, disk, () -> progress.accept(0))) {
             copied = new Result(old.copyTo(target, progress), old.countLost());
             target.sync();

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Migrates the metadata of a running filer to a new store. A filer started on that store afterwards continues to follow
- * the old filer.
+ * Migrates the metadata of a running filer to a new store. A filer that is later started on the new store keeps
+ * replicating from the old filer.
  */
 public final class StoreMigration implements AutoCloseable {
     private final EntryStore store;
@@ -74,7 +74,7 @@ public final class StoreMigration implements AutoCloseable {
     }
 
     /**
-     * Returns the task that copies the metadata and verifies it once complete. Changes continue to be applied until
+     * Returns the task that copies the metadata and then verifies the copy. Changes continue to be applied until
      * {@link #close}.
      */
     public MetadataCopy copy() {

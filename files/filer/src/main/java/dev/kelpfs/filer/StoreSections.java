@@ -141,8 +141,8 @@ final class StoreSections {
     /**
      * Returns the configured database, or empty for the embedded store.
      *
-     * @throws ConfigurationException if several are enabled or the store is unsupported, since falling back to another
-     *     store would make all files appear lost
+     * @throws ConfigurationException if several stores are enabled or the enabled store is unsupported; falling back to
+     *     another store would make all files appear lost
      */
     static Optional<String> chosen(Configuration configuration) throws ConfigurationException {
         List<String> enabled = new ArrayList<>();
@@ -193,7 +193,8 @@ final class StoreSections {
      * Returns the sections of path-specific stores, such as {@code [redis2.archive]} with a {@code location}, keyed by
      * directory.
      *
-     * @throws ConfigurationException if they cannot be used as configured, since their files would appear lost
+     * @throws ConfigurationException if a section cannot be used as configured; ignoring it would make its files appear
+     *     lost
      */
     static Map<EntryPath, String> forPaths(Configuration configuration) throws ConfigurationException {
         Map<EntryPath, String> sections = new TreeMap<>();
@@ -224,8 +225,8 @@ final class StoreSections {
         String text = configuration.text(key, "");
         try {
             EntryPath location = EntryPath.parse(text);
-            // Without the trailing slash, SeaweedFS stores different paths in this database, and also matches
-            // directories whose names merely start with this one.
+            // Require a trailing slash: without it, SeaweedFS stores different paths in this database and also matches
+            // sibling directories that merely share the prefix.
             if (!location.isRoot() && text.endsWith("/")) return location;
         } catch (EntryPathException invalid) {
             throw new ConfigurationException(

@@ -45,7 +45,7 @@ final class DirectoryWatch implements AutoCloseable {
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 ChangeStream changes = open(filer.latestChangeNanos());
-                // Earlier changes are picked up by reading the current state.
+                // Run the action once to pick up changes made before the subscription started.
                 action.run();
                 isDisconnected = false;
                 for (Optional<SubscribeMetadataResponse> next = changes.next();
@@ -63,7 +63,10 @@ final class DirectoryWatch implements AutoCloseable {
         }
     }
 
-    /** Returns whether the event is directly in this directory. The filer also sends changes in subdirectories. */
+    /**
+     * Returns whether the event affects a direct child of the watched directory. The filer also sends events for
+     * subdirectories.
+     */
     private boolean isInDirectory(SubscribeMetadataResponse event) {
         return event.getDirectory().equals(directory.toString())
                 || event.getEventNotification().getNewParentPath().equals(directory.toString());

@@ -16,8 +16,8 @@ public interface EntryLookup {
     void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException;
 
     /**
-     * Returns a lookup within a transaction, which locks the entries it finds. Listings show the state before the
-     * transaction, so they must precede any changes, and the directory must have been looked up first.
+     * Returns a lookup that runs within a transaction and locks the entries it finds. Listings do not see the
+     * transaction's own writes, so list a directory after looking it up and before making any changes.
      */
     static EntryLookup in(Changes changes, FileTree files) {
         return new EntryLookup() {

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A gateway's view of the files in a cluster. Thread-safe; calls block for a bounded time, except when waiting for
- * clients.
+ * A gateway's view of the files in a cluster. Thread-safe. Calls block for a bounded time, except while waiting on
+ * client I/O.
  *
  * <p>All methods throw {@link IOException} if the filer or volume servers fail, and a
  * {@link dev.kelpfs.filerclient.FilerException} with the reason if the filer rejects the request.
@@ -35,7 +35,7 @@ public interface FileTree extends EntryLookup {
 
         /**
          * Creates or replaces an entry, creating parent directories as needed. Data referenced only by the old entry is
-         * deleted. A file with new content is considered complete, so path rules may protect it from now on.
+         * deleted. A file with new content is marked complete, after which path rules may write-protect it.
          */
         void put(EntryPath path, Entry entry) throws IOException;
 
@@ -64,13 +64,13 @@ public interface FileTree extends EntryLookup {
     /**
      * Applies several changes atomically.
      *
-     * @param paths the paths to lock, to the extent known in advance
+     * @param paths the paths to lock up front; the step may lock more
      */
     <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException;
 
     /**
-     * Like {@link #change}, but for S3 gateways, which authorize bypassing a GOVERNANCE mode object lock themselves.
-     * Other callers cannot bypass it.
+     * Like {@link #change}, but allows bypassing GOVERNANCE-mode Object Lock. Only for S3 gateways, which authorize the
+     * bypass themselves.
      */
     <T> T changeObjects(Collection<EntryPath> paths, Step<T> step) throws IOException;
 
@@ -97,7 +97,7 @@ public interface FileTree extends EntryLookup {
             throws IOException;
 
     /**
-     * Stores one part of a file whose entry is written later, with all its parts. If that fails, the caller must
+     * Stores one part of a multipart file, whose entry is written later. If writing the entry fails, the caller must
      * {@link #discard} the part.
      */
     WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException;
@@ -105,16 +105,13 @@ public interface FileTree extends EntryLookup {
     /** Deletes data that no entry references. */
     void discard(Collection<FileChunk> unused) throws IOException;
 
-    /**
-     * Returns the entry with its content in chunks, first fetching it into the cluster if it is in mounted remote
-     * storage.
-     */
+    /** Returns the entry, caching remote-only content in the cluster first. */
     Entry fetch(EntryPath path, Entry entry) throws IOException;
 
     /** Opens a byte range of chunked content. */
     InputStream open(List<FileChunk> chunks, long offset, long length) throws IOException;
 
-    /** Returns chunked content as a source for client responses. */
+    /** Wraps a chunk list in a {@link ContentSource} for use as a response body. */
     default ContentSource content(List<FileChunk> chunks, long bytes) {
         return StoredContent.of((from, count) -> open(chunks, from, count), bytes);
     }
@@ -131,7 +128,7 @@ public interface FileTree extends EntryLookup {
         void visit(SubscribeMetadataResponse event);
     }
 
-    /** Visits the events after one time, up to and including another, in order. */
+    /** Visits, in order, the events later than {@code afterNanos} and no later than {@code untilNanos}. */
     void readChanges(long afterNanos, long untilNanos, Visitor visitor) throws IOException;
 
     /** Receives events as they occur. */
@@ -140,18 +137,18 @@ public interface FileTree extends EntryLookup {
         /**
          * Handles one message.
          *
-         * @param message an event; a message without one indicates that there are no further events up to its timestamp
+         * @param message an event, or a heartbeat indicating that there are no further events up to its timestamp
          */
         void next(SubscribeMetadataResponse message) throws IOException;
     }
 
     /**
-     * Delivers the events in the buckets directory after the given time in order, then follows new ones. Only events
-     * that the follower has not yet seen use memory. Ends when the follower throws, the thread is interrupted, or the
-     * filer stops.
+     * Replays the events under the buckets directory after the given time, in order, then streams new ones. Only
+     * undelivered events are held in memory. Runs until the follower throws, the thread is interrupted, or the filer
+     * stops.
      *
-     * @throws ForgottenChangesException if events after that time are no longer retained; 0 starts at the oldest
-     *     retained event
+     * @param afterNanos the exclusive start time, or 0 to start at the oldest retained event
+     * @throws ChangesExpiredException if events after that time are no longer retained
      */
     void follow(long afterNanos, Follower follower) throws IOException;
 

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Accesses a filer in the same process. */
+/** A {@link FileTree} backed by a filer in the same process. */
 public final class LocalFileTree implements FileTree {
     private final LocalFiles files;
 
@@ -201,7 +201,7 @@ public final class LocalFileTree implements FileTree {
         return files.reader().open(chunks, offset, length);
     }
 
-    /** Returns a content source whose chunks the in-process volume server sends directly, with zero-copy. */
+    /** Returns a content source that sends chunks directly from the in-process volume server using zero-copy I/O. */
     @Override
     public ContentSource content(List<FileChunk> chunks, long bytes) {
         MemoryReads.recordContent(chunks, bytes);

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  * @param manifestWriter must be called for entries with many chunks
  * @param buckets the directory that holds the buckets
  * @param masters the cluster's masters
- * @param readiness supplies the reason no file data can be served, or empty if some can
+ * @param readiness supplies the reason that file data cannot be served, or empty if the filer is ready
  */
 public record LocalFiles(
         Namespace namespace,

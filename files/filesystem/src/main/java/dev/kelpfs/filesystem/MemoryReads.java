@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * Lets a handler run on an event loop, where it must not block. An in-process filer then finds only entries that are in
- * memory, and any operation that would block aborts the attempt. Scoped to one request.
+ * An attempt to serve one request from memory on an event loop, where blocking is not allowed. During the attempt, an
+ * in-process filer finds only cached entries, and any operation that would block aborts the attempt.
  */
 public final class MemoryReads {
     private static final ScopedValue<MemoryReads> CURRENT = ScopedValue.newInstance();
@@ -39,7 +39,7 @@ public final class MemoryReads {
     /** A file on the in-process volume server. */
     public record SmallFile(FileId id, long bytes) {}
 
-    /** Aborts an attempt. The handler has had no side effects. */
+    /** Thrown to abort an attempt that would block. The handler has had no side effects at that point. */
     public static final class WouldBlockException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
@@ -55,14 +55,15 @@ public final class MemoryReads {
     /**
      * Runs a handler in non-blocking mode.
      *
-     * @throws WouldBlockException if it needs a thread that may block
+     * @throws WouldBlockException if the handler must be rerun on a thread that may block
      */
     public <T> T during(Callable<T> handler) throws Exception {
         return ScopedValue.where(CURRENT, this).call(handler::call);
     }
 
     /**
-     * Returns the file that holds the object's entire content, or empty if the object is large or stored differently.
+     * Returns the single chunk that holds the object's entire content, or empty if the object is large or not stored as
+     * one plain chunk.
      */
     public Optional<SmallFile> file() {
         return file;
@@ -73,7 +74,9 @@ public final class MemoryReads {
         return CURRENT.isBound();
     }
 
-    /** Returns the entry this attempt started with, or empty for any other path. */
+    /**
+     * Returns the entry that was looked up before this attempt started, or empty if {@code path} is a different path.
+     */
     static Optional<Entry> known(EntryPath path) {
         MemoryReads reads = CURRENT.get();
         return reads.path.equals(path) ? reads.entry : Optional.empty();

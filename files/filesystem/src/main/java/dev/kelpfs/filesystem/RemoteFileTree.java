@@ -28,12 +28,12 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accesses a filer in another process. */
+/** A {@link FileTree} backed by a filer in another process. */
 public final class RemoteFileTree implements FileTree, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteFileTree.class);
     private static final int INITIAL_PAGE_SIZE = 16;
     private static final int MAX_PAGE_SIZE = 1024;
-    /** Number of attempts to reach a filer at startup. Each lasts as long as the client's retry timeout. */
+    /** Number of attempts to reach a filer at startup. Each attempt lasts up to the client's retry timeout. */
     private static final int START_ATTEMPTS = 4;
 
     private final FilerClient filer;

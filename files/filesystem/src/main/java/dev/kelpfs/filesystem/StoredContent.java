@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** The content of a chunked file, read as it is sent. */
+/** The content of a chunked file, streamed on demand. */
 public final class StoredContent implements ContentSource {
     private final RangeSource source;
     private final long bytes;

@@ -23,8 +23,8 @@ public record BucketPaths(EntryPath directory) {
     private static final String VERSIONING = "Seaweed-X-Amz-Versioning";
     private static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
     /**
-     * Marks a bucket whose collection already contained data when the bucket was created. Such a collection is not
-     * deleted with the bucket.
+     * Extended attribute that marks a bucket whose collection already contained data when the bucket was created. Such
+     * a collection is not deleted with the bucket.
      */
     private static final String SHARES_COLLECTION = "kelp.shares-collection";
 
@@ -33,8 +33,8 @@ public record BucketPaths(EntryPath directory) {
             Pattern.compile(".*\\.\\..*|[0-9]+(\\.[0-9]+){3}|xn--.*|.*-s3alias|filemeta");
 
     /**
-     * Returns the name of the bucket that contains this path. Neither a bucket itself nor a plain file next to the
-     * buckets is in a bucket.
+     * Returns the name of the bucket that contains this path. Returns empty for direct children of the buckets
+     * directory, including the buckets themselves.
      */
     public Optional<String> of(EntryPath path) {
         if (!path.isBelow(directory) || path.isIn(directory)) return Optional.empty();
@@ -44,8 +44,8 @@ public record BucketPaths(EntryPath directory) {
     }
 
     /**
-     * Returns whether a path belongs to an incomplete multipart upload, which carries the future object's attributes
-     * but is not an object.
+     * Returns whether a path belongs to an incomplete multipart upload. Such entries carry the final object's
+     * attributes but are not objects themselves.
      */
     boolean isInUpload(EntryPath path) {
         Optional<String> bucket = of(path);

@@ -23,11 +23,11 @@ public final class Changes {
     private final Writes writes;
     private final Deletes deletes;
     private final MovedFiles moved;
-    /** Files deleted without their data, which another entry takes over. */
+    /** Files that were deleted with their data kept, so that another entry can take over the chunks. */
     private final Map<EntryPath, Entry> released = new HashMap<>();
 
     private final List<FileChunk> copies = new ArrayList<>();
-    /** Files that have a shorter TTL at their new path but whose data still has the longer one. */
+    /** Moved files whose TTL was shortened, but whose data is still on volumes with the longer TTL. */
     private final Map<EntryPath, Entry> shortened = new HashMap<>();
 
     Changes(LockedTransaction change, Writes writes, Deletes deletes, MovedFiles moved) {
@@ -60,14 +60,15 @@ public final class Changes {
     }
 
     /**
-     * Treats a file that was deleted and then recreated at another path as moved, and applies the rules for moves. A
-     * completed upload does not count: it has different attributes and keeps the TTL its data was stored with.
+     * Applies the path rules for moves to a file that this transaction deleted and then recreated at another path.
+     * Completing a multipart upload is not a move: the result has different attributes and keeps the TTL that its data
+     * was stored with.
      */
     private Entry adopted(EntryPath path, Entry entry) throws IOException {
         if (entry.getChunksCount() == 0) return entry;
         for (Map.Entry<EntryPath, Entry> each : released.entrySet()) {
             if (!isSame(each.getValue(), entry) || each.getKey().equals(path)) continue;
-            // A missing lock restarts the transaction, which is cheaper before the data is copied.
+            // Lock the path before copying any data, because a missing lock restarts the transaction.
             change.held.require(path);
             Entry adopted = moved.adopted(each.getKey(), path, entry);
             if (!adopted.getChunksList().equals(entry.getChunksList())) copies.addAll(adopted.getChunksList());
@@ -89,12 +90,15 @@ public final class Changes {
         return entry.getChunksList().stream().map(ChunkIds::of).toList();
     }
 
-    /** Cleans up after a transaction that changed nothing. */
+    /** Deletes the chunks that were copied for an aborted transaction. */
     void abort() {
         if (!copies.isEmpty()) moved.discard(copies);
     }
 
-    /** Runs after the commit and without locks, because it copies data. */
+    /**
+     * Migrates the data of files whose TTL was shortened. Runs after the commit with no locks held, because it copies
+     * data.
+     */
     void settle() {
         shortened.forEach(moved::settle);
     }

@@ -19,12 +19,13 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
     /** Maximum expected delay between storing a regular upload's data and writing its entry. */
     private static final long MAX_DELAY_SECONDS = 60;
 
-    /** Returns the TTL for data stored before the path's entry is written. */
+    /** Returns the TTL for chunks that are uploaded before the entry at this path is written. */
     Ttl ofData(EntryPath path, Entries entries) throws IOException {
         Ttl ofNewFile = ofNewFile(path, entries);
         Optional<Entry> current = ofNewFile.isNone() ? Optional.empty() : entries.find(path);
         if (current.isEmpty()) return ofNewFile;
-        // It is not yet known whether the file will be extended, keeping its TTL, or replaced.
+        // Use the longer TTL, since we do not know yet whether the file will be appended to (keeping its TTL) or
+        // replaced.
         Ttl before = Ttl.covering(Math.max(0, current.get().getAttributes().getTtlSec()));
         return before.isNone() || before.duration().compareTo(ofNewFile.duration()) > 0 ? before : ofNewFile;
     }
@@ -59,8 +60,8 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
     }
 
     /**
-     * Returns the TTL for a new file. There is none in versioned buckets, where rules and locks control expiry and an
-     * expired delete marker would resurrect the object.
+     * Returns the TTL for a new file. Files in versioned buckets get no TTL, because lifecycle rules and Object Lock
+     * control expiry there, and an expired delete marker would resurrect the object.
      */
     Ttl ofNewFile(EntryPath path, Entries entries) throws IOException {
         Ttl ruleTtl = Ttl.parse(guard.rule(path).getTtl());
@@ -73,8 +74,8 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
     }
 
     /**
-     * Returns the time from which an entry's TTL counts. A file copied with its timestamps can be older than its data
-     * here.
+     * Returns the start of an entry's TTL period, in epoch seconds. For a file copied with its timestamps preserved,
+     * this can predate the upload of its data.
      */
     private static long beginSeconds(Entry sent, Entries entries) {
         long created = sent.getAttributes().getCrtime();
@@ -84,7 +85,10 @@ record DefaultTtl(PathGuard guard, BucketPaths buckets) {
         return begin == 0 ? entries.nowSeconds() : begin;
     }
 
-    /** Returns the age at that time of a multipart upload's oldest data, which can be hours, or 0 for other uploads. */
+    /**
+     * Returns how many seconds the entry's oldest chunk predates {@code beginSeconds}, which can be hours for a
+     * multipart upload. Returns 0 for regular uploads.
+     */
     private static long delaySeconds(Entry sent, long beginSeconds) {
         long oldest = sent.getChunksList().stream()
                         .mapToLong(FileChunk::getModifiedTsNs)

@@ -40,14 +40,13 @@ final class Deletes {
         change.held.requireLink(current.get());
         guard.requireRemovable(path, current.get(), change);
         boolean isDirectory = EntryMode.isDirectory(current.get());
-        // A bucket's data is deleted by dropping its collection, unless that may hold objects recently written through
-        // another filer.
+        // Drop the bucket's whole collection, unless it may hold objects recently written through another filer.
         boolean dropsCollection =
                 isDirectory && buckets.isBucket(path) && !change.isFollowed() && isOnlyOwner(path, current.get());
         if (isDirectory) {
             if (!options.recursive() && !change.entries.isEmpty(path))
                 throw new NamespaceException(Reason.NOT_EMPTY, path);
-            // Fail now rather than after part of the tree is gone.
+            // Fail up front rather than after part of the tree has been deleted.
             store.requireListableTree(path);
             guard.requireRemovableBelow(path, change);
             clear(
@@ -94,7 +93,7 @@ final class Deletes {
                 && data.isSoleNamespace();
     }
 
-    /** Deletes the contents of a path that has no entry. Files can be stored without an entry for their directory. */
+    /** Deletes the children of a directory that has no entry itself. Files can be stored without a parent entry. */
     private void deleteBelow(LockedTransaction change, EntryPath path, DeleteOptions options)
             throws NamespaceException, IOException {
         if (change.entries.isEmpty(path)) return;
@@ -136,8 +135,8 @@ final class Deletes {
     }
 
     /**
-     * Removes one name of a hard link. Reads the shared state under the link's lock, because it can be modified through
-     * other names.
+     * Removes one path of a hard-linked file. The shared state is reread under the link's lock, because it can be
+     * modified through the file's other paths.
      */
     private void removeLink(LockedTransaction change, EntryPath path, Entry entry, boolean deletesData, Origin origin)
             throws NamespaceException, IOException {
@@ -153,7 +152,7 @@ final class Deletes {
             change.steps().deleteQuietly(path);
             return;
         }
-        // Another filer may have a newer object at this path, which must not be deleted.
+        // Keep the entry's version, so that this delete does not override a newer object at this path on another filer.
         change.steps().keepVersion(path);
         change.steps().delete(path, entry, true, Origin.LOCAL);
     }

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Reads entries. All names of a hard link share one state, which is stored under the link id and overrides the state in
- * the individual entries. Source: docs/protocol/filer.md, Hard links.
+ * Reads entries, resolving hard links. All paths of a hard-linked file share one state, which is stored under the link
+ * id and overrides the individual entries. Source: docs/protocol/filer.md, Hard links.
  */
 final class Entries {
     private final Supplier<EntryReader> reader;
@@ -27,7 +27,8 @@ final class Entries {
     /**
      * Creates an accessor.
      *
-     * @param reader called for every read, because a change committed in batches uses a new reader after each commit
+     * @param reader called on every read, because a change that is committed in batches gets a new reader after each
+     *     commit
      */
     Entries(Supplier<EntryReader> reader, InstantSource clock) {
         this.reader = reader;
@@ -92,8 +93,8 @@ final class Entries {
     }
 
     /**
-     * Returns the shared state of the hard link that the entry belongs or will belong to, under the entry's name, or
-     * empty if there is none yet.
+     * Returns the shared state stored under the entry's hard link id, with the entry's own name, or empty if the link
+     * has no state yet.
      */
     Optional<Entry> sharedState(Entry entry) throws IOException {
         if (entry.getHardLinkId().isEmpty()) return Optional.empty();

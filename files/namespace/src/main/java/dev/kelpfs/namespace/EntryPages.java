@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lists directories of any size in pages. The first pages are small, because often only a few entries are needed,
- * unless the reader expects more.
+ * Lists directories of any size in pages. Unless the caller specifies an expected count, the page size starts small and
+ * doubles, because most listings need only a few entries.
  */
 final class EntryPages {
     private static final int FIRST_PAGE_ENTRIES = 32;

@@ -32,7 +32,7 @@ final class EntryRules {
     private static final String GATEWAY_PREFIX = "Seaweed-X-Amz-";
     private static final int PERMISSIONS = 0777;
     private static final int APPENDED_FILE_MODE = 0644;
-    /** Inode difference between two files created at the same path one second apart. */
+    /** Multiplier for the creation time (in seconds) when deriving an inode number from a path. */
     private static final long INODE_STEP = 37;
 
     private EntryRules() {}
@@ -40,8 +40,8 @@ final class EntryRules {
     /**
      * Returns the stored form of an entry, with the name from its path and all derived fields.
      *
-     * @param current the existing entry, whose inode and creation time are kept. A new file with a TTL gets its own
-     *     creation time instead, since the TTL counts from then and the old time could make it expire immediately
+     * @param current the existing entry, whose inode and creation time are kept. A replacement file with a TTL gets a
+     *     new creation time, since the TTL is measured from it and the old time could make the file expire immediately
      * @param ttlSeconds the entry's TTL, or 0 for none
      * @throws NamespaceException if a file would become a directory or vice versa
      */
@@ -196,8 +196,8 @@ final class EntryRules {
     }
 
     /**
-     * Returns the chunks to check dropped chunks against before deleting them. With manifests, the old entry may
-     * reference a chunk directly and the new one through a manifest, or vice versa.
+     * Returns the retained chunks that must be compared with the dropped chunks before those are deleted. With
+     * manifests, the old entry may reference a chunk directly and the new entry through a manifest, or vice versa.
      */
     static List<FileChunk> keptBeside(List<FileChunk> dropped, Entry entry) {
         boolean all = dropped.stream().anyMatch(FileChunk::getIsChunkManifest);
@@ -206,7 +206,7 @@ final class EntryRules {
                 .toList();
     }
 
-    /** Returns the data that a reader of the file sees, with its offsets. */
+    /** Returns the id, offset and size of each chunk that is visible to readers. */
     static List<List<Object>> visibleData(Entry entry) {
         return withoutHidden(entry).getChunksList().stream()
                 .map(chunk -> List.of(identity(chunk), chunk.getOffset(), chunk.getSize()))

@@ -7,14 +7,16 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Updates the shared state of a hard link when one of its names changes. The caller must hold the link's lock. */
+/**
+ * Updates the shared state of a hard-linked file when one of its paths changes. The caller must hold the link's lock.
+ */
 final class HardLinks {
     private HardLinks() {}
 
     /**
-     * Returns the state that the entry being written shares with other names, or empty if it has no other names.
+     * Returns the state that the entry being written shares with its other hard links, or empty if it has none.
      *
-     * @param current the existing entry at its path
+     * @param current the existing entry at the path being written
      */
     static Optional<Entry> ofOtherNames(Entries entries, Optional<Entry> current, Entry next) throws IOException {
         boolean isOnlyName = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId()))
@@ -24,8 +26,8 @@ final class HardLinks {
     }
 
     /**
-     * Returns whether the new state differs by more than added names. With too low a link count, the data would be
-     * deleted before the last name.
+     * Returns whether the new state does more than add hard links. Lowering the link count is a change, because the
+     * data would then be deleted while links remain.
      */
     static boolean changes(Entry shared, Entry next) {
         return next.getHardLinkCounter() < shared.getHardLinkCounter()
@@ -41,7 +43,7 @@ final class HardLinks {
     }
 
     /**
-     * Stores the new state for all names, and removes the entry from its previous link.
+     * Stores the entry as its hard link's shared state, and decrements the link count of the file it replaces.
      *
      * @return whether data referenced only by the old entry can be deleted
      */
@@ -54,18 +56,18 @@ final class HardLinks {
                 || removed(transaction, old.get(), nowSeconds, isFollowed);
     }
 
-    /** Stores a hard-linked entry as the shared state of all its names. */
+    /** Stores a hard-linked entry as the state shared by all of its links. */
     static void write(StoreTransaction transaction, Entry entry) {
         transaction.putValue(entry.getHardLinkId(), ByteString.copyFrom(EntryCodec.encode(entry)));
     }
 
     /**
-     * Removes one name.
+     * Removes one hard link.
      *
      * @param entry the entry with the link's shared state
-     * @param isFollowed whether another filer may add a name that is not counted here, in which case the state and data
+     * @param isFollowed whether another filer may add a link that is not counted here, in which case the state and data
      *     are kept
-     * @return whether the data can be deleted, because this was the last name or the entry was not a link
+     * @return whether the data can be deleted, because this was the last link or the entry was not hard-linked
      */
     static boolean removed(StoreTransaction transaction, Entry entry, long nowSeconds, boolean isFollowed) {
         ByteString id = entry.getHardLinkId();

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Finds the latest version of an object, which the S3 gateway stores next to its path.
+ * Finds the latest version of an object. The S3 gateway stores an object's versions in a sibling directory.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  */
@@ -20,7 +20,7 @@ record LatestVersion(Namespace namespace) {
     /**
      * Returns the latest version.
      *
-     * @param plain the entry at the path itself: the version without an id, if any
+     * @param plain the entry at the object's own path (the null version), if any
      * @return empty if the object is deleted
      */
     Optional<Entry> of(EntryPath object, Optional<Entry> plain) throws IOException {

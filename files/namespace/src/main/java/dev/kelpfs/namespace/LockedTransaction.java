@@ -61,7 +61,7 @@ final class LockedTransaction {
         return log.isShared();
     }
 
-    /** Commits the pending steps if there are very many. Only for changes that need not be atomic. */
+    /** Commits the pending steps if they have reached the batch limit. Use only for changes that need not be atomic. */
     void commitIfLarge() throws IOException {
         if (transaction.size() >= maxSteps) commit();
     }

@@ -17,9 +17,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Applies the destination's path rules to moved files. Files become write-once if a rule requires it. A TTL inherited
- * from a rule on the old path is replaced by the new path's TTL, and the data is copied to volumes with that TTL. If
- * the new TTL is longer, the data is copied before the move, otherwise after it, so a failure can keep a file too long
- * but never deletes it early. A TTL specified with the upload is preserved.
+ * from a rule on the old path is replaced by the new path's TTL, and the data is copied to volumes with that TTL. The
+ * copy happens before the move if the new TTL is longer and after the move otherwise, so a failure may delay expiry but
+ * never causes early deletion. A TTL specified with the upload is preserved.
  *
  * <p>Source: docs/protocol/filer.md, TTL.
  */
@@ -47,9 +47,8 @@ final class MovedFiles {
     }
 
     /**
-     * Makes files write-once where the rules of their new path require it. Marking them before the move has no effect
-     * until they arrive, so they are protected from the start; a second pass after the move covers files stored in the
-     * meantime.
+     * Marks files as write-once if the rules of their new path require it. Called twice: marks set before the move take
+     * effect the moment the files arrive, and a second pass after the move covers files written in the meantime.
      *
      * @param isMoved whether the files are already at their new path
      */
@@ -61,7 +60,8 @@ final class MovedFiles {
             boolean isNewlyProtected =
                     rules.get().at(next).getWorm() && !rules.get().at(old).getWorm();
             if (!isNewlyProtected || (isMoved && file.getWormEnforcedAtTsNs() != 0)) return;
-            // This would protect it immediately through its other names, and the move will be rejected anyway.
+            // Skip hard-linked files: the mark would take effect immediately through their other paths, and the move
+            // will be rejected anyway.
             if (!isMoved && file.getHardLinkCounter() > 1) return;
             namespace.edit(
                     path,
@@ -73,12 +73,13 @@ final class MovedFiles {
     }
 
     /**
-     * Returns a file that is moved within a transaction, with the TTL of its new path. If that TTL is shorter,
-     * {@link #settle} must be called afterwards.
+     * Applies the new path's TTL to a file that is moved within a transaction. If that TTL is shorter, {@link #settle}
+     * must be called afterwards.
      *
      * @param from the old path
      * @param sent the new entry, with the same data
-     * @return the entry, with copied data if it must live longer; the copies are garbage if the transaction fails
+     * @return the updated entry. If the TTL grew, it references copied chunks, which must be discarded if the
+     *     transaction fails
      */
     Entry adopted(EntryPath from, EntryPath to, Entry sent) throws IOException {
         Optional<Ttl> next = ttlAfterMove(from, sent, to);
@@ -89,7 +90,7 @@ final class MovedFiles {
     }
 
     /**
-     * Copies the data of a file whose TTL was shortened by a transaction to volumes that expire automatically.
+     * Copies a file's data to volumes with the matching TTL, after a transaction has shortened the file's TTL.
      *
      * @param adopted the entry as stored by the transaction; a file modified since then is left alone
      */
@@ -140,7 +141,7 @@ final class MovedFiles {
         data.discard(copies);
     }
 
-    /** Extends TTLs as needed. Called before the files below a path are moved. */
+    /** Extends the TTL of files whose destination has a longer TTL. Called before the move. */
     void lengthen(EntryPath from, EntryPath to) throws NamespaceException, IOException {
         protect(from, to, false);
         visit(from, (path, file) -> {
@@ -149,7 +150,7 @@ final class MovedFiles {
         });
     }
 
-    /** Shortens TTLs as needed. Called after the move, on the new path. */
+    /** Shortens the TTL of files whose destination has a shorter TTL. Called after the move. */
     void shorten(EntryPath from, EntryPath to) {
         try {
             protect(from, to, true);
@@ -195,7 +196,7 @@ final class MovedFiles {
     /**
      * Changes a file's TTL.
      *
-     * @param place the path whose rules determine where the data is stored
+     * @param rulePath the path whose rules determine where the data is stored
      */
     private void change(EntryPath path, EntryPath place, Ttl next) throws NamespaceException, IOException {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -229,7 +230,7 @@ final class MovedFiles {
             isSame[0] = false;
             throw rejected;
         } finally {
-            // After any other failure, the entry may reference the copies.
+            // If the outcome is unknown, keep the copies, since the entry may reference them.
             if (isKnown && !isSame[0]) data.discard(copies);
         }
     }
@@ -237,7 +238,8 @@ final class MovedFiles {
     private static Entry with(Entry file, List<FileChunk> chunks, Ttl next, long nowSeconds) {
         Entry.Builder changed = file.toBuilder().clearChunks().addAllChunks(chunks);
         int seconds = next.isNone() ? 0 : Math.toIntExact(next.duration().toSeconds());
-        // An object's TTL counts from its modification time, which is visible to clients.
+        // An S3 object's TTL is measured from its mtime, which clients can see and must not change, so add the object's
+        // age instead.
         long age = Expiry.isGatewayObject(file) || EntryRules.isGatewayObject(file)
                 ? nowSeconds - file.getAttributes().getMtime()
                 : 0;

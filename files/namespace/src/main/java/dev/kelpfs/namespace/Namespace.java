@@ -36,8 +36,8 @@ import java.util.function.Supplier;
 public final class Namespace implements AutoCloseable {
     private static final int ROOT_MODE = EntryMode.DIRECTORY | 0755;
     /**
-     * Steps per transaction for changes that need not be atomic. Limited because other changes wait while it is
-     * written.
+     * Maximum number of steps per transaction for changes that need not be atomic. Kept small because other commits
+     * wait while a transaction is written.
      */
     private static final int DEFAULT_STEPS = 1000;
 
@@ -94,7 +94,7 @@ public final class Namespace implements AutoCloseable {
     /**
      * Opens the namespace of a store and completes any interrupted renames. {@link #close} does not close the store.
      *
-     * @param rules called for every change, because the rules can change
+     * @param rules supplies the current path rules; called on every write
      */
     public static Namespace open(
             EntryStore store, ChangeLog log, InstantSource clock, BucketPaths buckets, Supplier<PathRules> rules)
@@ -121,8 +121,8 @@ public final class Namespace implements AutoCloseable {
     /**
      * Opens the namespace with a custom executor.
      *
-     * @param threads publishes the events for the contents of renamed directories, which follow the rename; closed with
-     *     the namespace
+     * @param threads publishes the events for the contents of renamed directories in the background; closed with the
+     *     namespace
      */
     public static Namespace open(
             EntryStore store,
@@ -209,8 +209,8 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Checks that a path is not a versioned object. Only the S3 gateway manages versions; it would not see a write that
-     * bypasses it and would keep serving the latest version.
+     * Checks that a path is not a versioned object. Only the S3 gateway manages versions, so it would ignore a direct
+     * write and keep serving the previous latest version.
      *
      * @throws NamespaceException if the path is a versioned object
      */
@@ -292,12 +292,12 @@ public final class Namespace implements AutoCloseable {
         });
     }
 
-    /** Returns the TTL for data stored ahead of an entry that will not specify a TTL. */
+    /** Returns the TTL for chunks that are uploaded before their entry, when the client does not specify a TTL. */
     public Ttl dataTtl(EntryPath path) throws IOException {
         return ttl.ofData(path, entries);
     }
 
-    /** Returns the TTL for both the data and the entry of a whole-file write that does not specify one. */
+    /** Returns the default TTL for a whole-file write, which applies to both the data and the entry. */
     public Ttl defaultTtl(EntryPath path) throws IOException {
         return ttl.ofWholeFile(path, entries);
     }
@@ -387,16 +387,17 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Applies several changes atomically; if one is rejected, none is applied.
+     * Applies several changes atomically; if any change is rejected, none is applied.
      *
-     * @param paths the paths to lock, to the extent known in advance
+     * @param paths the paths to lock up front; the body may lock more
      */
     public <T> T change(Collection<EntryPath> paths, Transactional<T> body) throws NamespaceException, IOException {
         return change(paths, false, body);
     }
 
     /**
-     * Like {@link #change}, but for S3 gateways, which authorize bypassing a GOVERNANCE mode object lock themselves.
+     * Like {@link #change}, but allows bypassing GOVERNANCE-mode Object Lock. Only for S3 gateways, which authorize the
+     * bypass themselves.
      */
     public <T> T changeObjects(Collection<EntryPath> paths, Transactional<T> body)
             throws NamespaceException, IOException {
@@ -435,9 +436,10 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Replicates a directory to the other filers again, after one of them deleted it while it gained contents here.
+     * Republishes a directory that a peer deleted while entries were being added to it here, so that the other filers
+     * recreate it.
      *
-     * @param deletion the version that the directory must supersede
+     * @param deletion the version of the delete to supersede
      */
     public void restore(EntryPath directory, EntryVersion deletion) throws NamespaceException, IOException {
         locks.run(List.of(PathLocks.key(directory)), held -> {
@@ -449,7 +451,10 @@ public final class Namespace implements AutoCloseable {
         });
     }
 
-    /** Removes expired entries unless they are locked. Reads ignore expired entries regardless. */
+    /**
+     * Removes expired entries on a best-effort basis, skipping them if their paths are locked. Reads ignore expired
+     * entries regardless.
+     */
     private void expire(List<EntryPath> paths) throws IOException {
         if (paths.isEmpty()) return;
         Set<String> keys = new TreeSet<>();
@@ -471,7 +476,7 @@ public final class Namespace implements AutoCloseable {
         }
     }
 
-    /** Stops background work, which resumes after the next {@link #open}. Must be the last call. */
+    /** Stops background work, which resumes after the next {@link #open}. The namespace must not be used afterwards. */
     @Override
     public void close() {
         renamePublisher.close();

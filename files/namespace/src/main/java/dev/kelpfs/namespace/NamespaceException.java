@@ -20,7 +20,7 @@ public final class NamespaceException extends Exception implements Rejection {
         IS_FILE("existing entry is a file, is not directory"),
         NOT_EMPTY("fail to delete non-empty folder, is not empty"),
         PRECONDITION_FAILED("precondition failed"),
-        /** The name exceeds a path rule's limit. The general limits are checked earlier. */
+        /** The name exceeds the length limit of a path rule. The global limits are checked earlier. */
         NAME_TOO_LONG("entry name too long"),
         /** A path rule makes the path read-only. */
         READ_ONLY("read only"),
@@ -46,7 +46,7 @@ public final class NamespaceException extends Exception implements Rejection {
     }
 
     private NamespaceException(Reason reason, String detail, boolean isObjectLock) {
-        // No stack trace, because rejections are normal results.
+        // Skip the stack trace, because rejections are expected outcomes.
         super(reason.text + ": " + detail, null, false, false);
         this.reason = reason;
         this.isObjectLock = isObjectLock;

@@ -33,9 +33,9 @@ final class PathGuard {
     }
 
     /**
-     * Returns a complete file as it should be stored. Under a write-once rule, the file is stamped with its
-     * modification time, from which the grace period and retention count. A file that carries a non-recent modification
-     * time is protected starting now. A file with unchanged content keeps its state.
+     * Applies write-once protection to a completed file. Under a write-once rule, the grace period and retention start
+     * at the file's modification time; if that time is not recent, protection starts immediately. A file whose content
+     * is unchanged is returned as is.
      */
     Entry protect(PathConf rule, Optional<Entry> current, Entry file, long nowSeconds) {
         if (!rule.getWorm() || EntryMode.isDirectory(file)) return file;
@@ -55,8 +55,8 @@ final class PathGuard {
     }
 
     /**
-     * Protects a file under a write-once rule as soon as all its write permissions are removed. Applications use this
-     * convention ({@code chmod a-w}) on other write-once storage too.
+     * Protects a file under a write-once rule as soon as all its write permissions are removed. This {@code chmod a-w}
+     * convention is common on WORM storage.
      */
     static Entry protectReadOnly(PathConf rule, Optional<Entry> current, Entry next, long nowSeconds) {
         boolean wasWritable =
@@ -70,10 +70,10 @@ final class PathGuard {
     }
 
     /**
-     * Ensures that a hard link name outside any write-once rule neither sets nor clears the protection of the shared
-     * file.
+     * Prevents a write through a hard link outside any write-once rule from setting or clearing the shared file's
+     * protection.
      *
-     * @param shared the state shared with the other names; empty if this is the first or only name
+     * @param shared the state shared with the other links; empty if this is the first or only link
      */
     static Entry keepProtection(PathConf rule, Optional<Entry> shared, Entry next) {
         if (rule.getWorm() || next.getHardLinkCounter() <= 1) return next;
@@ -88,7 +88,7 @@ final class PathGuard {
     }
 
     /**
-     * Checks a write.
+     * Checks that the path rules and Object Lock allow a write.
      *
      * @throws NamespaceException if the entry must not be written now
      */
@@ -106,7 +106,8 @@ final class PathGuard {
             throw new NamespaceException(
                     Reason.NAME_TOO_LONG, path.name() + "; the limit for this path is " + maxNameBytes + " bytes");
         }
-        // A client replacing a file may truncate it first, and would otherwise be rejected only after that.
+        // Treat truncation as a change too: a client replacing a file may truncate it first, and must be rejected
+        // before the old content is lost.
         boolean isChanged = current.isPresent() && !next.hasRemoteEntry() && hasOtherData(current.get(), next);
         if (rule.getReadOnly() && (isChanged || addsData(current, next))) {
             throw new NamespaceException(Reason.READ_ONLY, rules.get().describeReadOnly(rule));
@@ -114,9 +115,9 @@ final class PathGuard {
     }
 
     /**
-     * Checks that a file that is write-once under one name is not modified through another.
+     * Checks that a write-once file is not modified through a hard link at an unprotected path.
      *
-     * @param shared the state shared with other names; empty if there are none
+     * @param shared the state shared with the other links; empty if there are none
      */
     void requireShared(EntryPath path, Optional<Entry> shared, Entry next, long nowSeconds) throws NamespaceException {
         if (shared.isEmpty() || !HardLinks.changes(shared.get(), next)) return;
@@ -153,9 +154,7 @@ final class PathGuard {
         });
     }
 
-    /**
-     * Checks that a protected file is not hard-linked elsewhere, which would let it be modified through the other name.
-     */
+    /** Rejects hard-linking a protected file, which would let it be modified through the other path. */
     private static void requireOneName(EntryPath path, PathConf rule, Optional<Entry> current, Entry next)
             throws NamespaceException {
         if (!rule.getReadOnly() && !rule.getWorm()) return;
@@ -169,9 +168,9 @@ final class PathGuard {
     }
 
     /**
-     * Checks a removal.
+     * Checks that an entry may be deleted or renamed.
      *
-     * @throws NamespaceException if the entry must not be deleted or renamed
+     * @throws NamespaceException if the entry is protected
      */
     void requireRemovable(EntryPath path, Entry entry, LockedTransaction change) throws NamespaceException {
         long now = change.entries.nowSeconds();
@@ -181,9 +180,9 @@ final class PathGuard {
     }
 
     /**
-     * Checks a modification.
+     * Checks that an entry may be modified.
      *
-     * @throws NamespaceException if the entry must not be modified
+     * @throws NamespaceException if the entry is write-once and still under retention
      */
     private void requireChangeable(EntryPath path, Entry entry, long nowSeconds) throws NamespaceException {
         if (rules.get().isWriteOnce(path, entry, nowSeconds)) {
@@ -192,9 +191,9 @@ final class PathGuard {
     }
 
     /**
-     * Checks the removal of a tree.
+     * Checks that everything below a directory may be deleted or moved.
      *
-     * @throws NamespaceException if an entry below the directory must not be deleted or moved
+     * @throws NamespaceException if any entry is protected
      */
     void requireRemovableBelow(EntryPath directory, LockedTransaction change) throws NamespaceException, IOException {
         if (!mayProtectBelow(directory, change.entries)) return;

@@ -35,7 +35,9 @@ final class PathLocks {
     private final Duration contentionWait;
 
     private final ConcurrentMap<String, Node> nodes = new ConcurrentHashMap<>();
-    /** For each key, a latch that opens when the first step that needed this additional lock finishes. */
+    /**
+     * Maps each key to a latch that is released when the first step that requested it as an additional lock finishes.
+     */
     private final ConcurrentMap<String, CountDownLatch> firstClaims = new ConcurrentHashMap<>();
 
     PathLocks() {
@@ -61,7 +63,7 @@ final class PathLocks {
         T run(Held held) throws NamespaceException, IOException;
     }
 
-    /** Aborts a step that needs another lock. */
+    /** Thrown to restart a step that needs an additional lock. */
     private static final class MissingLock extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final String key;
@@ -75,13 +77,13 @@ final class PathLocks {
     /** The lock for one key. Exists only while a thread holds it or waits for it. */
     private static final class Node {
         final StampedLock lock = new StampedLock();
-        /** Modified only inside the map's {@code compute}. */
+        /** Reference count. Modified only inside the map's {@code compute}. */
         int users;
     }
 
     private record Acquired(String key, Node node, long stamp) {}
 
-    /** The first step that needed the additional lock for a key. */
+    /** A step's claim to be the first that requested an additional lock on a key. */
     private record Claim(String key, CountDownLatch end) {}
 
     static String key(EntryPath path) {
@@ -97,11 +99,11 @@ final class PathLocks {
     }
 
     /**
-     * Runs a step holding the locks for the given keys and any others it turns out to need.
+     * Runs a step while holding the locks for the given keys, restarting it if it needs additional locks.
      *
      * <p>If several steps need the same additional lock, only one acquires it. The others wait for that step and then
-     * retry with their original locks, because most no longer need the additional one. The first writes into a new
-     * directory thus wait for the write that creates it, but not for each other.
+     * retry with their original locks, because most no longer need the additional lock. For example, concurrent writes
+     * into a new directory wait for the write that creates it, but not for each other.
      *
      * @throws NamespaceException BUSY if a lock was not released in time
      */
@@ -114,7 +116,7 @@ final class PathLocks {
                 try (Held held = acquire(wanted)) {
                     return step.run(held);
                 } catch (MissingLock missing) {
-                    // Only on the first restart, so that two steps never wait for each other.
+                    // Wait for another step only on the first restart, so that two steps never wait for each other.
                     CountDownLatch other = null;
                     if (!isRestart) {
                         own = new Claim(missing.key, new CountDownLatch(1));

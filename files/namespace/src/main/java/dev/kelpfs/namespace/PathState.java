@@ -12,10 +12,9 @@ import java.util.Optional;
  * The state of a path on another filer.
  *
  * @param entry empty if the path was deleted
- * @param renamedPaths the paths that held the entry's data before it was renamed, plus its own; empty if it was never
- *     renamed
+ * @param renamedPaths the file's current and former paths; empty if it was never renamed
  * @param linkId the hard link id of the deleted or replaced entry; empty if none
- * @param linkState the state shared by that link's other names; empty if there are none
+ * @param linkState the state shared by that file's remaining hard links; empty if there are none
  */
 public record PathState(
         EntryPath path,
@@ -32,9 +31,9 @@ public record PathState(
     /** The result of applying a state locally. */
     public enum Outcome {
         APPLIED,
-        /** The local state is at least as new. */
+        /** The state was ignored because the local state is at least as new. */
         OLDER,
-        /** Nothing was changed, because it would remove a directory that is not empty locally. */
+        /** The state was not applied because it would remove a directory that is not empty locally. */
         HAS_CONTENTS
     }
 }

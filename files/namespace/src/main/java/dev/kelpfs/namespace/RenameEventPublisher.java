@@ -81,14 +81,17 @@ final class RenameEventPublisher implements AutoCloseable {
         });
     }
 
-    /** Like {@link #start}, but after a failed commit, which the store may have applied or may still apply. */
+    /**
+     * Like {@link #start}, but for a commit whose outcome is unknown. Publishes the events only if the store turns out
+     * to have applied the rename.
+     */
     void startIfCommitted(DirectoryMove move, PathLocks.Held held) {
         if (!log.moves().isOpen(move)) return;
         PathLocks.Held kept = held.handOver();
         threads.execute(() -> {
             try (kept) {
                 OptionalLong number = retry(move, () -> {
-                    // First let the store finish any pending write.
+                    // Commit an empty transaction to wait for any pending write in the store.
                     log.commit(log.begin());
                     return log.moves().find(move);
                 });
@@ -140,7 +143,7 @@ final class RenameEventPublisher implements AutoCloseable {
         }
     }
 
-    /** Tracks the progress for one directory. */
+    /** Publishes the events for one renamed directory and checkpoints its progress. */
     private final class Progress implements TreeVisitor {
         private final long number;
         private final EntryPath from;

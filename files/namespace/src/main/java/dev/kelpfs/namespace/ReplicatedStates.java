@@ -18,7 +18,7 @@ import java.util.Optional;
  * arrival order. Path rules are not checked and data is not deleted, because the originating filer does both.
  */
 final class ReplicatedStates {
-    /** Tie-breaker for two entries whose write times are unknown. */
+    /** Orders two entries when neither has a recorded version. */
     private static final Comparator<Entry> WITHOUT_VERSION = Comparator.<Entry>comparingLong(
                     entry -> entry.getAttributes().getMtime())
             .thenComparingInt(entry -> entry.getAttributes().getMtimeNs())
@@ -38,7 +38,7 @@ final class ReplicatedStates {
         Optional<Entry> current = change.entries.stored(path);
         if (current.isPresent()) change.held.requireLink(current.get());
         if (state.entry().isPresent()) change.held.requireLink(state.entry().get());
-        // Do this even if the state is older than the local one, which may share the same data.
+        // Record the renamed paths even if the incoming state is stale, because the local entry may share its data.
         state.entry().ifPresent(entry -> change.steps().addRenamed(entry.getChunksList(), state.renamedPaths()));
         if (!isNewer(state, log.version(path), current)) return PathState.Outcome.OLDER;
 
@@ -47,7 +47,7 @@ final class ReplicatedStates {
         if (isDirectory && !staysDirectory && !change.entries.isEmpty(path)) return PathState.Outcome.HAS_CONTENTS;
         change.steps().replicate(path, state.version());
         if (state.entry().isPresent()) put(change, path, state.entry().get(), current, state);
-        // Do this even if there was no local entry, because the filers following this one need the delete.
+        // Log the delete even if there was no local entry, because this filer's followers need it.
         else
             change.steps()
                     .delete(
@@ -72,8 +72,8 @@ final class ReplicatedStates {
     }
 
     /**
-     * Returns whether the state is newer than the hard link's shared state, which may have been changed locally through
-     * another name.
+     * Returns whether the incoming state is newer than the hard link's shared state, which may have been changed
+     * locally through another path.
      */
     private boolean isNewerLink(PathState state, ByteString linkId) throws IOException {
         EntryVersion known = log.linkVersion(linkId);

@@ -42,8 +42,8 @@ public interface StoredData {
     boolean isDefaultCollection(String collection);
 
     /**
-     * Returns whether the cluster has no filer, running or stopped, with a different namespace whose buckets could use
-     * the same collections. Returns false if this cannot be determined.
+     * Returns whether all filers in the cluster, running or stopped, share this namespace. Otherwise another
+     * namespace's buckets could use the same collections. Returns false if this cannot be determined.
      */
     boolean isSoleNamespace();
 
@@ -51,7 +51,7 @@ public interface StoredData {
     long files(String collection) throws IOException;
 
     /**
-     * Copies data to where new data for a path would be placed.
+     * Copies chunks using the placement rules of the given path.
      *
      * @param ttl the TTL of the copy
      * @return chunks with the same content at the same offsets, which no entry references yet

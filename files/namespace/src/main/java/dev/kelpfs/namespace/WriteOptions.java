@@ -40,16 +40,16 @@ public record WriteOptions(
     }
 
     /**
-     * Returns options for writers that store a file in one piece. Mounts write in several steps and protect files
-     * themselves.
+     * Returns options that mark the file as complete, for clients that write a whole file in one request. Mounts write
+     * in several steps and apply write-once protection themselves.
      */
     public WriteOptions complete() {
         return new WriteOptions(precondition, parents, durable, true, isSameContent, origin);
     }
 
     /**
-     * Returns options for the filer's internal maintenance of existing files, whose parents exist and whose readers see
-     * no difference.
+     * Returns options for internal rewrites that leave a file's content unchanged. These skip the parent check and the
+     * path rules.
      */
     public WriteOptions withSameContent() {
         return new WriteOptions(precondition, Parents.IGNORED, durable, isComplete, true, origin);

@@ -52,7 +52,8 @@ final class Writes {
                 options.isSameContent() ? Optional.empty() : HardLinks.ofOtherNames(change.entries, current, wanted);
         Entry ruled = options.isSameContent() ? wanted : PathGuard.keepProtection(rule, shared, wanted);
         Entry sent = options.isComplete() ? guard.protect(rule, current, ruled, change.entries.nowSeconds()) : ruled;
-        // Internal maintenance sets the TTL itself, and a new hard link must not make a file with other names expire.
+        // Skip the default TTL: internal rewrites set the TTL themselves, and adding a hard link must not make an
+        // existing file expire.
         boolean keepsTtl = options.isSameContent() || (current.isEmpty() && shared.isPresent());
         int ttlSeconds = keepsTtl ? sent.getAttributes().getTtlSec() : ttl.ofEntry(path, sent, current, change.entries);
         Entry all = EntryRules.accept(path, sent, current, ttlSeconds, change.entries.nowSeconds());
@@ -85,9 +86,9 @@ final class Writes {
     }
 
     /**
-     * Returns a new directory as it should be stored. If a new bucket's collection already contains other data, the
-     * bucket is marked so that deleting it does not drop the collection. It is also marked if that cannot be
-     * determined, which only makes its deletion slower.
+     * Prepares a new directory entry for storage. If it is a bucket whose collection already contains other data, the
+     * bucket is marked so that deleting it does not drop the collection. When in doubt the bucket is marked, which only
+     * makes deleting it slower.
      *
      * @param first the entry whose write creates the directory
      */
@@ -105,10 +106,10 @@ final class Writes {
     }
 
     /**
-     * Checks that no older bucket with the same name is still having its data deleted, which would delete the new
-     * bucket's data too.
+     * Checks that the data of a deleted bucket with the same name is not still being removed, which would also remove
+     * the new bucket's data.
      *
-     * @param first the entry whose write creates the bucket; its data is lost if it was stored before the older bucket
+     * @param first the entry whose write creates the bucket; its data is lost if it was stored before the old bucket
      *     was deleted
      */
     private void requireNoOldData(LockedTransaction change, EntryPath newDirectory, Entry first)
@@ -178,8 +179,8 @@ final class Writes {
     }
 
     /**
-     * Creates the parents of an entry replicated from another filer. No name is rejected, and a directory replaces a
-     * file of the same name.
+     * Creates the parents of an entry replicated from another filer. Bucket names are not validated, and a directory
+     * replaces a file of the same name.
      */
     void createReplicatedParents(LockedTransaction change, EntryPath path, Entry child, Origin origin)
             throws NamespaceException, IOException {
@@ -199,7 +200,7 @@ final class Writes {
         for (EntryPath parent : missing) {
             Optional<Entry> file = change.entries.find(parent);
             if (kind != ParentKind.REPLICATED) buckets.requireValidName(parent);
-            // Directories do not expire, so one converted from such a file would be left with unreadable data.
+            // A file with a TTL cannot become a directory: its data would expire but the directory would not.
             boolean hasTtl = file.isPresent() && Expiry.secondsLeft(file.get(), change.entries.nowSeconds()) > 0;
             if (hasTtl && kind != ParentKind.REPLICATED) {
                 throw new NamespaceException(

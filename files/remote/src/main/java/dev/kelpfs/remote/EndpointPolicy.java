@@ -16,10 +16,11 @@ import java.util.stream.Stream;
  */
 public enum EndpointPolicy {
     /**
-     * For operator-configured storage. Also allows loopback and private network addresses, where MinIO may be running.
+     * Policy for operator-configured storage. Allows public addresses, plus loopback and private networks, where
+     * services such as MinIO may run.
      */
     CONFIGURED,
-    /** For command-line tools, which run with their user's permissions. */
+    /** Allows any address. Used by command-line tools, which run with their user's permissions. */
     ANY;
 
     private static final String REMEDY =
@@ -107,9 +108,10 @@ public enum EndpointPolicy {
     }
 
     /**
-     * Checks the host's current address, and every address it later resolves to in this process.
+     * Checks the host's current addresses, and registers the host so that all later DNS lookups in this process are
+     * checked too.
      *
-     * @throws IOException if the address is not allowed; the message names the flag that allows it
+     * @throws IOException if an address is not allowed; the message names the flag that allows it
      */
     public void check(URI endpoint) throws IOException {
         check(endpoint, REMEDY);
@@ -127,7 +129,7 @@ public enum EndpointPolicy {
             throw new IOException("endpoint must look like https://host:port, got " + endpoint);
         if (this == ANY) return;
         requireAllowed(endpoint, host, remedy);
-        // From now on the host cannot resolve to a disallowed address. Recheck any address that was cached before.
+        // Guard future DNS lookups of this host, then check again in case an address was cached in between.
         StorageHosts.add(host);
         requireAllowed(endpoint, host, remedy);
     }

@@ -6,8 +6,8 @@ import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Uploads an object, distinguishing unreadable content from an unresponsive storage. Storage clients report both the
- * same way, which would make one corrupt file look like an outage of the whole storage.
+ * Uploads an object, distinguishing failures to read the content from failures of the remote storage. Storage SDKs
+ * report both the same way, which would make one corrupt file look like an outage of the whole storage.
  */
 public final class ObjectUpload {
     private final AtomicReference<IOException> readFailure = new AtomicReference<>();
@@ -69,8 +69,8 @@ public final class ObjectUpload {
         }
 
         /**
-         * Records a read failure, unless the stream is closed. A client that has lost its connection may close the
-         * content mid-read.
+         * Records a read failure, unless the stream is closed. An SDK that has lost its connection may close the stream
+         * mid-read, which is not a content error.
          */
         private IOException recordFailure(IOException failed) {
             if (!isClosed) readFailure.set(failed);

@@ -30,7 +30,7 @@ public final class RemoteMounts {
      */
     public static final String OBJECT_ATTRIBUTE = "kelp.remote-object";
 
-    /** Signature of changes made by a sync from remote storage, which are not written back. */
+    /** Signature that tags changes synced from remote storage, so that they are not written back to it. */
     public static final int SIGNATURE = 0x6b656c70;
 
     /**
@@ -107,8 +107,8 @@ public final class RemoteMounts {
     }
 
     /**
-     * Returns whether a file has local changes that have not been written back to its object. Users can set a file's
-     * time, even to an earlier one, so the time its data was stored is checked too.
+     * Returns whether a file has local changes that have not been written back to remote storage. Chunk timestamps are
+     * checked as well as the mtime, because users can backdate the mtime.
      */
     public static boolean hasLocalChanges(Entry file) {
         RemoteEntry known = file.getRemoteEntry();

@@ -39,9 +39,9 @@ public interface RemoteStorage extends AutoCloseable {
     /**
      * Opens a byte range of an object.
      *
-     * @param etag the expected ETag; a newer object is not read
-     * @param length at least 1
-     * @throws IOException also if the object was replaced or deleted
+     * @param etag the ETag that the object must still have
+     * @param length the number of bytes, at least 1
+     * @throws IOException if the read fails, or the object was replaced or deleted
      */
     InputStream open(String bucket, String key, String etag, long offset, long length) throws IOException;
 

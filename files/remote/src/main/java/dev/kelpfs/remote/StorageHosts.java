@@ -19,7 +19,10 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 public final class StorageHosts extends InetAddressResolverProvider {
-    /** The least recently checked hosts are evicted, which is safe because every request is preceded by a check. */
+    /**
+     * Maximum number of registered hosts. Evicting the least recently checked host is safe, because every request
+     * registers its host again.
+     */
     private static final int MAX_HOSTS = 10_000;
 
     private static final Set<String> HOSTS =

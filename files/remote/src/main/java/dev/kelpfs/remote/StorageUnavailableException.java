@@ -19,8 +19,8 @@ public final class StorageUnavailableException extends IOException {
     /**
      * Creates the exception.
      *
-     * @param isRejection whether the storage responded and will keep rejecting requests until an operator changes a key
-     *     or creates a bucket
+     * @param isRejection whether the storage responded and will keep rejecting requests until an operator fixes the
+     *     credentials or creates the bucket
      */
     public StorageUnavailableException(String message, Throwable cause, boolean isRejection) {
         super(message, cause);

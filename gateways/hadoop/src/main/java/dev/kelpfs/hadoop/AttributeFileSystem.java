@@ -27,7 +27,7 @@ import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.security.UserGroupInformation;
 import org.jspecify.annotations.Nullable;
 
-/** Base class of the file system, covering its address, settings and file attributes. */
+/** Base class of the Kelp Hadoop file system. Handles the URI, configuration and file attributes. */
 abstract class AttributeFileSystem extends FileSystem {
     /** The URI scheme of this file system. */
     public static final String SCHEME = "seaweedfs";

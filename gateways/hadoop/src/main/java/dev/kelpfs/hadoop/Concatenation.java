@@ -18,11 +18,11 @@ final class Concatenation {
     private final List<Part> parts = new ArrayList<>();
 
     /**
-     * A file to append.
+     * A source file to append.
      *
-     * @param chunks its data chunks, with manifests expanded because their offsets are relative to the start of their
-     *     file
-     * @param manifests its manifests, which are no longer needed afterwards
+     * @param chunks the file's data chunks, with manifests expanded because their offsets are relative to the start of
+     *     the source file
+     * @param manifests the file's manifests, which are deleted after the concatenation
      */
     private record Part(String path, Entry file, List<FileChunk> chunks, List<FileChunk> manifests) {}
 
@@ -33,11 +33,11 @@ final class Concatenation {
     }
 
     /**
-     * Concatenates files. As on HDFS, they must all be in one directory, because data stays in its bucket's collection,
-     * which is deleted with the bucket.
+     * Concatenates files. As on HDFS, they must all be in the same directory; this keeps the data in its own bucket's
+     * collection, which is deleted with the bucket.
      *
-     * @throws IOException if a file is missing, open, a directory, in another directory or listed twice, in which case
-     *     nothing is changed
+     * @throws IOException if a file is missing, is open, is a directory, is in another directory or is listed twice, in
+     *     which case nothing is changed
      */
     static void run(FileEdits edits, FilerClient client, String target, List<String> sources) throws IOException {
         Set<String> all = new HashSet<>(sources);
@@ -90,10 +90,13 @@ final class Concatenation {
         if (!unneeded.isEmpty()) client.data().discard(unneeded);
     }
 
-    /** Checks that the data being taken over cannot later be deleted through another name or by expiry. */
+    /**
+     * Checks that a source file's chunks are safe to take over: they must not be shared with a hard link or have a
+     * different TTL than the target.
+     */
     private static void requireOwnData(String path, Entry file, Entry targetFile) throws IOException {
         if (!file.getHardLinkId().isEmpty())
-            throw new IOException(path + " is a hard link, so its data is shared with other names");
+            throw new IOException(path + " is a hard link, so its data is shared with other paths");
         if (file.getAttributes().getTtlSec() != targetFile.getAttributes().getTtlSec()) {
             throw new IOException(path + " has a different TTL than the target file");
         }

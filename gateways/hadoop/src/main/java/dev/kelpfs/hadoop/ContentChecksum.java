@@ -13,7 +13,7 @@ import org.apache.hadoop.util.DataChecksum;
  */
 final class ContentChecksum {
     private static final int BUFFER_BYTES = 256 << 10;
-    /** Appears in the name that HDFS gives a checksum, but does not affect its value. */
+    /** Bytes per CRC, which HDFS includes in the checksum's algorithm name. It does not affect the checksum value. */
     private static final int BYTES_PER_CRC = 512;
 
     private ContentChecksum() {}

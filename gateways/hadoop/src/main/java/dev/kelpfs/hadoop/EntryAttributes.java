@@ -10,7 +10,10 @@ import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.jspecify.annotations.Nullable;
 
-/** Converts between entry attributes and Hadoop's. Stateless. Source: docs/protocol/filer.md, Entries, File mode. */
+/**
+ * Converts between filer entry attributes and Hadoop file attributes. Stateless. Source: docs/protocol/filer.md,
+ * Entries, File mode.
+ */
 final class EntryAttributes {
     /** Extended attribute that holds the id of an open file's exclusive writer. */
     static final String WRITER_KEY = "Kelp-Writer";
@@ -48,7 +51,10 @@ final class EntryAttributes {
                 directory ? "" : etag(entry));
     }
 
-    /** Derives an ETag from the last chunk's id and the file size, since every content change alters one of them. */
+    /**
+     * Derives an ETag from the last chunk's id and the file size, since every content change alters at least one of the
+     * two.
+     */
     private static String etag(Entry file) {
         int chunks = file.getChunksCount();
         if (chunks == 0) return EntryContent.etag(file).orElse("");
@@ -95,7 +101,7 @@ final class EntryAttributes {
         return with(entry, attributes);
     }
 
-    /** Returns the entry updated for a content change. */
+    /** Returns the entry with a new size and modification time, and without its now stale MD5. */
     static Entry resized(Entry file, long bytes, long nowMillis) {
         return withTimes(
                 with(file, file.getAttributes().toBuilder().setFileSize(bytes).clearMd5()), nowMillis, -1);

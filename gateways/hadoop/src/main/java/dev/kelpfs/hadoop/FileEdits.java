@@ -111,7 +111,10 @@ final class FileEdits {
         return clock.millis();
     }
 
-    /** Truncates a file. If the new end falls inside a chunk, the remainder of that chunk is stored as a new one. */
+    /**
+     * Truncates a file. If the new end falls inside a chunk, the retained part of that chunk is rewritten as a new
+     * chunk.
+     */
     void truncate(String path, long length) throws IOException {
         convertToChunks(path);
         rewrite(path, file -> {
@@ -130,7 +133,7 @@ final class FileEdits {
         });
     }
 
-    /** Returns a file's chunks, expanding any manifests that contain the new end. */
+    /** Returns a file's chunks, expanding any manifest that straddles the given offset. */
     private List<FileChunk> expandedChunks(Entry file, long end) throws IOException {
         List<FileChunk> chunks = new ArrayList<>(file.getChunksList());
         for (int i = 0; i < chunks.size(); ) {

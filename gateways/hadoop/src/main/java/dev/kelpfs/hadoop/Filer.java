@@ -44,8 +44,8 @@ import org.apache.hadoop.fs.FsStatus;
 import org.apache.hadoop.fs.PathIsNotEmptyDirectoryException;
 
 /**
- * A connection to a filer, which lives as long as the JVM. All file systems with the same settings share one, because
- * in some places Hadoop creates a file system per use and never closes it. Thread-safe.
+ * A connection to a filer, which lives as long as the JVM. File systems with the same settings share one connection,
+ * because Hadoop sometimes creates a file system per use and never closes it. Thread-safe.
  */
 final class Filer {
     private static final Map<ConnectionSettings, Filer> SHARED = new ConcurrentHashMap<>();
@@ -151,7 +151,7 @@ final class Filer {
      * Adds data to an open file.
      *
      * @return the outcome
-     * @throws IOException also if the writer no longer owns the file
+     * @throws IOException if the request fails or the writer no longer holds the file's lease
      */
     EntryOutcome write(ContentWrite request) throws IOException {
         EntryOutcome outcome = client.conditionally().write(request);

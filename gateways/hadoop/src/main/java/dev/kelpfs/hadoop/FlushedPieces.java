@@ -5,12 +5,12 @@ import java.util.Deque;
 
 /**
  * Decides which part of the current block a flush stores. Storing only the new bytes would create one chunk per flush,
- * while rewriting the whole block would write too much. The new bytes are therefore merged with earlier pieces that are
- * less than twice as long, so that both the chunk count per block and the write amplification grow only logarithmically
- * with the block size. Not thread-safe.
+ * while rewriting the whole block would cause high write amplification. The new bytes are therefore merged with earlier
+ * pieces that are less than twice as long, so that both the chunk count per block and the write amplification grow only
+ * logarithmically with the block size. Not thread-safe.
  */
 final class FlushedPieces {
-    /** Start offsets of the stored pieces, with the last on top. Pieces are contiguous. */
+    /** Stack of the start offsets of the stored pieces, with the latest on top. Pieces are contiguous. */
     private final Deque<Integer> starts = new ArrayDeque<>();
 
     private int end;

@@ -13,7 +13,7 @@ import org.apache.hadoop.fs.Path;
  * {@code fs.AbstractFileSystem.seaweedfs.impl} setting.
  */
 public class KelpAbstractFileSystem extends DelegateToFileSystem {
-    /** Called by Hadoop. */
+    /** Creates the file system. Hadoop calls this constructor by reflection. */
     public KelpAbstractFileSystem(URI uri, Configuration configuration) throws IOException, URISyntaxException {
         super(uri, new KelpFileSystem(), configuration, AttributeFileSystem.SCHEME, false);
     }

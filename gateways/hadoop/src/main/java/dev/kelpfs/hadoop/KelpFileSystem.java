@@ -294,7 +294,8 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     }
 
     /**
-     * Closes a file whose writer has died or is slow. That writer's next flush fails, so the length no longer changes.
+     * Force-closes a file whose writer has died or stalled. That writer's next flush fails, so the length no longer
+     * changes.
      *
      * @return true, because the file is closed immediately
      */

@@ -38,7 +38,10 @@ final class KelpInputStream extends FSInputStream
                 IOStatisticsSource {
     static final int BLOCK_BYTES = 64 << 10;
 
-    /** Up to this distance, reading and discarding is cheaper than a new request. */
+    /**
+     * Maximum forward seek that reuses the open stream. Up to this distance, skipping bytes is cheaper than a new
+     * request.
+     */
     private static final int MAX_SKIP_BYTES = 256 << 10;
 
     private final OpenedFile file;
@@ -123,7 +126,8 @@ final class KelpInputStream extends FSInputStream
         InputStream stream = streamAt(position);
         if (stream == null) {
             if (length >= BLOCK_BYTES) return file.read(position, to, offset, length);
-            // Many formats have an index at the end of the file that is read backwards in small pieces.
+            // Near the end of the file, buffer the whole last block: many formats have a footer index that is read
+            // backwards in small pieces.
             long start = Math.max(0, Math.min(position, file.length() - BLOCK_BYTES));
             byte[] bytes = new byte[(int) Math.min(BLOCK_BYTES, file.length() - start)];
             file.readFully(start, bytes, 0, bytes.length);

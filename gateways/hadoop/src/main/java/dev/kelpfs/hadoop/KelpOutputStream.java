@@ -39,9 +39,14 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
     private static final byte[] NONE = new byte[0];
     private static final int INITIAL_BYTES = 4 << 10;
     private static final int MAX_UPLOADS = 4;
-    /** Larger pieces are sent directly to the volume servers instead of through the filer. */
+    /**
+     * Maximum size of a piece sent inline through the filer. Larger pieces are uploaded directly to the volume servers.
+     */
     private static final int MAX_PIECE_BYTES = 256 << 10;
-    /** Number of uploaded chunks at which they are committed to the file even without a flush. */
+    /**
+     * Maximum number of uploaded but uncommitted chunks. At this limit they are committed to the file without waiting
+     * for a flush.
+     */
     private static final int MAX_UNCOMMITTED = 256;
 
     private final Filer filer;
@@ -112,7 +117,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         statistics.add(count);
     }
 
-    /** Does nothing, because it would cost a request each time. Use {@link #hflush} to make data visible to readers. */
+    /** Does nothing, because each flush would cost a request. Use {@link #hflush} to make data visible to readers. */
     @Override
     public void flush() {}
 
@@ -264,7 +269,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         if (failure != null) throw earlierFailure(failure);
     }
 
-    /** An operation whose failure leaves the stream unusable, because bytes may be missing. */
+    /** A write operation. If it fails, the stream becomes unusable, because bytes may be missing from the file. */
     @FunctionalInterface
     private interface Attempt {
         void run() throws IOException;
@@ -281,14 +286,14 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
             throw failed;
         } finally {
             if (!isDone) {
-                // Record any other error too, so that a later close cannot succeed without the bytes.
-                if (failure == null) failure = new IOException("unexpected error (thrown by the earlier call)");
+                // Record unchecked exceptions too, so that a later close cannot report success after data was lost.
+                if (failure == null) failure = new IOException("unexpected error; see the exception thrown by the earlier call");
                 statistics.addFailure();
             }
         }
     }
 
-    /** Deletes the uploaded data that the file can no longer accept, for example because it was deleted. */
+    /** Deletes uploaded chunks that can no longer be committed, for example because the file was deleted. */
     private void discardUnused(IOException failed) {
         boolean isCertain = failed instanceof FileNotFoundException
                 || (failed instanceof Rejection rejection && rejection.changedNothing());

@@ -11,7 +11,7 @@ import org.apache.hadoop.fs.FileRange;
  * @param ranges at least one range, in file order and non-overlapping
  */
 record MergedRange(List<FileRange> ranges) {
-    /** Up to this gap, one larger read is cheaper than two requests. */
+    /** Maximum gap between merged ranges. Up to this size, one larger read is cheaper than two requests. */
     static final int MAX_GAP_BYTES = 64 << 10;
     /** Maximum size of one request, unless a single range is larger. */
     static final int MAX_BYTES = 4 << 20;

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /** The access pattern that an application declared when it opened a file. */
 enum ReadPolicy {
-    /** Not declared; inferred from the reads. */
+    /** No pattern was declared, so it is inferred from the reads. */
     ADAPTIVE,
     /** Sequential, with read-ahead. */
     SEQUENTIAL,

@@ -36,7 +36,10 @@ final class StreamStatistics {
                 all, StreamStatisticNames.STREAM_WRITE_BYTES, StreamStatisticNames.STREAM_WRITE_EXCEPTIONS, true);
     }
 
-    /** Adds to the calling thread's counters, because Spark reads its task metrics per thread. */
+    /**
+     * Counts transferred bytes. Call it on the application's thread, because Spark reads its task metrics from
+     * thread-local counters.
+     */
     void add(long count) {
         bytes.addAndGet(count);
         if (all == null) return;

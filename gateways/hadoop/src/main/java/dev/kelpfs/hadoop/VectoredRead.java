@@ -49,7 +49,7 @@ final class VectoredRead {
                 range.getData().complete(data);
             }
         } catch (IOException | RuntimeException | OutOfMemoryError failed) {
-            // The caller must not wait forever, even if buffer allocation runs out of memory.
+            // Fail the futures so that the caller does not wait forever, even if buffer allocation runs out of memory.
             merged.ranges().forEach(range -> range.getData().completeExceptionally(failed));
         }
     }

@@ -9,7 +9,7 @@ public enum ActionKind {
     WRITE("Write"),
     LIST("List"),
     TAGGING("Tagging"),
-    /** All actions, on all buckets or on one. */
+    /** Allows all actions, either on all buckets or on one bucket. */
     ADMIN("Admin"),
     READ_ACL("ReadAcp"),
     WRITE_ACL("WriteAcp"),

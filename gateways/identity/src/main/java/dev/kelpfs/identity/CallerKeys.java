@@ -10,9 +10,10 @@ public final class CallerKeys {
     private CallerKeys() {}
 
     /**
-     * Returns the values of a key. Anonymous requests have none, so that no condition on a name can match them.
+     * Returns the values of a condition key. Anonymous requests have no values, so conditions on the caller's name
+     * never match them.
      *
-     * @param key in lower case
+     * @param key the key, in lowercase
      * @return empty if the key does not describe the caller
      */
     public static Optional<List<String>> of(Identity caller, boolean isAnonymous, String key) {

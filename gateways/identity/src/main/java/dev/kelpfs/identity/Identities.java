@@ -91,7 +91,8 @@ public final class Identities {
      * Builds the identities of a configuration, including user and group policies, service account keys, and roles.
      *
      * @param now service accounts that have expired by this time are omitted
-     * @param problems notified of any key shared by two identities; the first one keeps it
+     * @param problems receives configuration errors, such as an access key shared by two identities, in which case the
+     *     first identity keeps the key
      */
     public static Identities of(
             StoredIam all, UnaryOperator<String> environment, Instant now, Consumer<String> problems) {
@@ -106,14 +107,15 @@ public final class Identities {
         }
         for (dev.kelpfs.wire.iam.Identity each : stored.getIdentitiesList()) {
             AccountName name = AccountName.of(each.getName());
-            // An account without a root user has no owner.
+            // Skip users whose account has no root user, since such an account has no owner.
             boolean isOrphan = !name.account().isEmpty() && !separate.containsKey(name.account());
             if (each.getDisabled() || each.getName().isEmpty() || isOrphan) continue;
             boolean isDefaultAccount = name.account().isEmpty();
             String number = isDefaultAccount
                     ? IamRecords.account(each, each.getName(), false).id()
                     : "";
-            // Otherwise a caller allowed to create users with arbitrary names could create members of any account.
+            // Reject users that claim a separate account's number. Otherwise a caller who can create users with
+            // arbitrary names could add members to any account.
             if (separate.containsKey(number)) {
                 problems.accept(
                         "user " + each.getName() + " is disabled because it uses the number of separate account "
@@ -122,7 +124,8 @@ public final class Identities {
             }
             List<Policy> attached = new ArrayList<>(policies.of(each));
             if (name.isRoot()) attached.addAll(policies.named(List.of(BuiltInPolicies.PREFIX + "AdministratorAccess")));
-            // Actions apply to the buckets of all accounts, whereas policies do not.
+            // Only default-account users get action grants, because grants, unlike policies, apply to the buckets of
+            // all accounts.
             Identity identity = Identity.of(
                             each.getName(),
                             isDefaultAccount
@@ -248,8 +251,8 @@ public final class Identities {
     }
 
     /**
-     * Returns whether access to a bucket is cross-account and must be allowed by both sides, because one of them is an
-     * account with its own root user.
+     * Returns whether access to a bucket is cross-account, in which case both accounts must allow it. This applies when
+     * the accounts differ and at least one has its own root user.
      *
      * @param owner the id of the account that owns the bucket
      */
@@ -274,9 +277,8 @@ public final class Identities {
     }
 
     /**
-     * Returns the principal names by which a bucket policy can refer to a caller. Only the wildcard matches an
-     * anonymous request. If no identity is named after an account id, that id can stand for the account's user, as in
-     * Ceph policies.
+     * Returns the principal names by which a bucket policy can refer to a caller. An anonymous request matches only the
+     * wildcard. As in Ceph policies, an account id also works as a user name, unless an identity has that name.
      */
     public List<String> principals(Identity caller, boolean isAnonymous) {
         if (isAnonymous) return List.of("*");
@@ -314,8 +316,8 @@ public final class Identities {
     }
 
     /**
-     * Returns whether this identity is alone in its account and has all its user's permissions. The identity may have
-     * been read before a configuration change.
+     * Returns whether an identity acts for its entire account: it is unrestricted, and is either the root user or the
+     * account's only user. The identity may be stale, having been read before a configuration change.
      */
     public boolean isWholeAccount(Identity identity) {
         if (identity.isRestricted() || !byName.containsKey(identity.name())) return false;

@@ -16,11 +16,12 @@ import java.util.stream.Stream;
  *
  * @param name unique among all identities
  * @param account the owner of everything this identity stores
- * @param grants its permissions
- * @param policies the policies attached to it and its groups
+ * @param grants the actions granted to the identity
+ * @param policies the policies attached to the identity and its groups
  * @param isRestricted whether it is a service account or session with only some of its user's permissions
- * @param principal its identity in policies
- * @param maxGrants the upper bound on its permissions, even if its policies allow more: a service account's actions
+ * @param principal how policies refer to the identity
+ * @param maxGrants the permissions boundary, which applies even if policies allow more. For a service account, these
+ *     are its configured actions
  */
 public record Identity(
         String name,
@@ -74,8 +75,8 @@ public record Identity(
     }
 
     /**
-     * Returns this identity with only the grants that are among the given actions. Its policy denials still apply, and
-     * permissions that others grant to its user apply only to these actions.
+     * Returns a copy of this identity restricted to the given actions. Deny statements in its policies still apply, and
+     * permissions granted to its user by others are limited to these actions.
      */
     Identity restrictedTo(Collection<String> actions) {
         List<Grant> named = of(name, account, actions).grants;
@@ -136,7 +137,9 @@ public record Identity(
                 .min(Comparator.comparing(reason -> reason.decision() != Decision.DENY));
     }
 
-    /** Returns whether the session policies permit the request, provided that something else allows it. */
+    /**
+     * Returns whether the request is within the limits of the session policies. This does not grant access on its own.
+     */
     public boolean isWithinLimits(PolicyRequest request) {
         return isWithinLimits(principal.limits().decide(request));
     }
@@ -153,18 +156,24 @@ public record Identity(
     /**
      * Returns whether a grant allows an action.
      *
-     * @param key empty for operations on the bucket itself; {@code bucket} is empty for operations without a bucket
+     * @param bucket empty for operations without a bucket
+     * @param key empty for operations on the bucket itself
      */
     public boolean isAllowed(ActionKind action, String bucket, String key) {
         return grants.stream().anyMatch(grant -> grant.allows(action, bucket, key));
     }
 
-    /** Returns whether its actions can apply to some files in a directory but not others. */
+    /**
+     * Returns whether any grant is scoped to a key pattern, so that it may cover some files in a directory but not
+     * others.
+     */
     public boolean hasActionsForKeys() {
         return grants.stream().anyMatch(grant -> grant.resource().indexOf('/') >= 0);
     }
 
-    /** Returns whether the action is within this identity's upper bound, provided that something else allows it. */
+    /**
+     * Returns whether the action is within this identity's permissions boundary. This does not grant access on its own.
+     */
     public boolean isWithinActions(ActionKind action, String bucket, String key) {
         return maxGrants.stream().anyMatch(grant -> grant.allows(action, bucket, key));
     }

@@ -19,7 +19,7 @@ import java.util.Map;
  */
 public record Principal(
         String arn, String id, List<String> roleNames, Map<String, List<String>> keys, PolicySet limits) {
-    /** The account of all identities that have no other account. */
+    /** The account number of identities that do not belong to a specific account. */
     public static final String DEFAULT_ACCOUNT = "000000000000";
 
     public Principal {
@@ -85,7 +85,7 @@ public record Principal(
     }
 
     /**
-     * Returns the names that refer to this caller alone. In the default account, these include its ARN without an
+     * Returns the principal names that match only this caller. In the default account, these include its ARN without an
      * account number, as in Ceph.
      */
     public List<String> ownNames() {
@@ -93,7 +93,7 @@ public record Principal(
         return List.of(arn, id, "arn:aws:iam:::" + arn.substring(endOfAccount(arn) + 1));
     }
 
-    /** Returns whether this is its account's root user. */
+    /** Returns whether this principal is the root user of its account. */
     public boolean isRoot() {
         return arn.endsWith(":root");
     }

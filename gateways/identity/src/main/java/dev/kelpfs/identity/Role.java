@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A set of permissions that others can temporarily assume. Immutable.
+ * An IAM role: a set of permissions that other principals can temporarily assume. Immutable.
  *
  * @param name the stored name
  * @param id a unique id that is never reused, even for a role with the same name
- * @param account the owner of whatever its sessions store
- * @param policies the permissions of its sessions
+ * @param account the owner of the data that the role's sessions store
+ * @param policies the permissions of the role's sessions
  * @param trust the trust policy, which controls who may assume the role
  * @param maxSessionSeconds the maximum session duration
  * @param tags tag values by key
- * @param trustedIds the ids of the users named in the trust policy, by ARN. A later user can have the same name but not
- *     the same id
+ * @param trustedIds the ids of the users named in the trust policy, by ARN, so that a recreated user with the same name
+ *     is not trusted
  */
 public record Role(
         String name,

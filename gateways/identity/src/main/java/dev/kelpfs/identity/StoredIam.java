@@ -24,7 +24,7 @@ public record StoredIam(
         roleDetails = Map.copyOf(roleDetails);
     }
 
-    /** Wraps users without any roles. */
+    /** Wraps a user configuration that has no roles. */
     public static StoredIam of(S3ApiConfiguration users) {
         return new StoredIam(users, List.of(), Map.of(), Map.of());
     }

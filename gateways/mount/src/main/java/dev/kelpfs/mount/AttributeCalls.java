@@ -61,7 +61,7 @@ final class AttributeCalls {
     private long update(Inode node, Freshness.Mark mark) throws IOException {
         if (node.isValidAt(mount.ticker().nanos())) return mount.freshness().validNanos(mark);
         Optional<OpenInode> open = files.find(node);
-        // The attributes may change once the filer receives the pending writes.
+        // Do not cache the attributes: they may change when the pending writes are committed.
         if (open.isPresent() && open.get().hasChanges()) return 0;
         Optional<String> path = mount.nodes().path(node);
         if (path.isEmpty()) return mount.freshness().validNanos(mark);
@@ -175,14 +175,15 @@ final class AttributeCalls {
             filled.put(change);
             changed = mount.remote().modify(change);
         } finally {
-            // Release before taking the file's lock: committing a file acquires the two in the opposite order.
+            // Release the rename lock before taking the file's lock to avoid a deadlock: commits take them in the
+            // opposite order.
             mount.renames().readLock().unlock();
         }
         FileAttributes seen = mount.attributes().of(changed);
         Optional<OpenInode> open = files.find(node);
         if (open.isPresent()) return open.get().acceptChange(changed, seen, mark);
         long valid = mount.freshness().acceptChange(node, seen.isDirectory() ? times.apply(node, seen) : seen, mark);
-        // Later opens see the change, but a concurrent open may have read the entry before it.
+        // A concurrent open may have read the entry before this change, so refresh the file if it is open now.
         Optional<OpenInode> opened = files.find(node);
         return opened.isPresent()
                 ? opened.get().refresh(changed, seen, mount.freshness().mark())

@@ -39,7 +39,7 @@ final class DirectoryCalls {
         this.files = files;
         this.times = times;
         this.hidden = hidden;
-        // Handles issued by a previous process may still be in use.
+        // Seed from the clock to avoid colliding with handles issued by a previous mount process.
         this.lastHandle = new AtomicLong(mount.now());
     }
 
@@ -83,8 +83,8 @@ final class DirectoryCalls {
                     try {
                         entry = path.isEmpty() ? Optional.empty() : listing.at(path, offset - 2);
                     } catch (IOException failed) {
-                        // Lookups were counted for the entries added so far, so return them. The next request will
-                        // fail.
+                        // Return the partial page, since its entries' lookup counts are already incremented. The next
+                        // request reports the error.
                         if (offset > request.longAt(8)) return;
                         throw failed;
                     }
@@ -115,7 +115,7 @@ final class DirectoryCalls {
         FileAttributes seen = mount.attributes().of(entry);
         Optional<Inode> known = mount.nodes().find(directory, entry.getName());
         boolean isReplaced = known.isPresent() && known.get().attributes().inode() != seen.inode();
-        // The name may refer to a different file by now. Without a node ID, the kernel uses only the name.
+        // The name may now refer to a different file. Omit the node ID so that the kernel does not cache the mapping.
         if (isReplaced || (known.isEmpty() && mount.freshness().isNameChangedSince(directory, entry.getName(), mark))) {
             return response.putName(name, next, seen, bufferSize, withAttributes, 0, 0, 0);
         }

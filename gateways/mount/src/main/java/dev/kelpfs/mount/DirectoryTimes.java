@@ -39,7 +39,10 @@ final class DirectoryTimes {
         mount.freshness().nameChanged(directory, name);
     }
 
-    /** Overlays the filer's attributes with a timestamp that has not been flushed yet. */
+    /**
+     * Returns the attributes fetched from the filer, updated with any newer local timestamp that has not been flushed
+     * yet.
+     */
     FileAttributes apply(Inode directory, FileAttributes fetched) {
         Long time;
         synchronized (changed) {

@@ -70,7 +70,7 @@ final class FileCalls {
 
     private void open(Inode node, int flags, int fuseFlags, FuseResponse response) throws IOException {
         if ((flags & OpenFlags.ACCESS_MODE) != 0) files.requireStorable();
-        // A retried request must not be counted twice.
+        // Check before opening: truncation may block, and a retried request must not increment the open count twice.
         if ((flags & OpenFlags.TRUNCATE) != 0) MustWaitException.check();
         Freshness.Mark mark = mount.freshness().mark();
         Optional<OpenInode> known = files.find(node);
@@ -85,7 +85,7 @@ final class FileCalls {
     /**
      * Opens a file that has no uncommitted changes.
      *
-     * @param before a mark taken before that was determined
+     * @param before a freshness mark taken before the check for uncommitted changes
      */
     private OpenInode openStored(Inode node, int flags, Freshness.Mark before, FuseResponse response)
             throws IOException {
@@ -94,7 +94,8 @@ final class FileCalls {
         OpenInode file = files.open(node, entry);
         try {
             if (mount.freshness().isChangedSince(node, mark)) {
-                // It changed concurrently. From now on, any writer finds the file open and updates it directly.
+                // The file changed concurrently, so refetch it. Later writers will find the file open and update it
+                // directly.
                 mark = mount.freshness().mark();
                 entry = current(node, flags);
             }

@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles whole-file and byte-range locks. The filer keeps them, so they apply across all mounts. A process that
- * acquires a lock sees everything that previous holders wrote before releasing it. Thread-safe.
+ * Handles whole-file and byte-range locks. The locks are held on the filer, so they apply across all mounts. A process
+ * that acquires a lock sees all data written by previous holders. Thread-safe.
  *
  * <p>Source: docs/protocol/filer.md, File locks. See {@code struct fuse_lk_in}.
  */
@@ -130,8 +130,8 @@ final class FileLockCalls {
         for (long backoff = INITIAL_BACKOFF_MILLIS; ; backoff = Math.min(MAX_BACKOFF_MILLIS, backoff * 2)) {
             PosixLockResponse result = send(PosixLockOp.TRY_LOCK, key, range);
             if (result.getGranted()) return;
-            // Neither granted nor conflicting means that the filer just started and is waiting for locks to be
-            // reclaimed.
+            // A denial without a conflict means that the filer has just restarted and is in its lock reclaim grace
+            // period.
             if (result.getHasConflict() && !waits)
                 throw new ErrnoException(Errno.EAGAIN, "the lock is held by another owner");
             mount.ticker().sleep(Duration.ofMillis(backoff));

@@ -26,7 +26,7 @@ final class Listing {
         this.mark = mount.freshness().mark();
     }
 
-    /** Returns the mark taken before the current page was fetched. */
+    /** Returns the freshness mark taken before the current page was fetched. */
     Freshness.Mark mark() {
         return mark;
     }
@@ -37,7 +37,7 @@ final class Listing {
         // Refetch at index 0: an application that rewinds expects the current contents.
         if (targetPage != pageNumber || index == 0) {
             while (targetPage > lastNames.size()) {
-                // Catch up on a directory that was opened under a previous mount process.
+                // Skip ahead to the target page, for a directory that was opened under a previous mount process.
                 List<Entry> skipped =
                         mount.remote().list(directory, lastNames.isEmpty() ? "" : lastNames.getLast(), PAGE_SIZE);
                 if (skipped.size() < PAGE_SIZE) return Optional.empty();

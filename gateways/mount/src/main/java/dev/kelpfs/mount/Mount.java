@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 /** Mounts a filer's files at a local directory and serves them until closed. */
 public final class Mount implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Mount.class);
-    /** The file system type that users refer to in {@code fstab} and scripts. */
+    /** The file system type name used in {@code fstab} and scripts. */
     private static final String TYPE = "seaweedfs";
 
     private static final Set<String> SYSTEM = Set.of("/topics", "/etc");
@@ -58,7 +58,10 @@ public final class Mount implements AutoCloseable {
     private final ExecutorService threads;
     private final NodeLog log;
     private final PeriodicTask flushTask;
-    /** Whether a previous mount left uncommitted changes. Confined to {@link #flushTask}, as is the next field. */
+    /**
+     * True while uncommitted changes from a previous mount remain. This field and {@link #elapsedSeconds} are confined
+     * to {@link #flushTask}.
+     */
     private boolean hasLeftovers = true;
 
     private int second;
@@ -93,7 +96,7 @@ public final class Mount implements AutoCloseable {
      *
      * @param filer the filer client, which must stay open for the lifetime of the mount
      * @param random the source of inode numbers and IDs
-     * @param restart specifies what takes over the mount if this process is killed
+     * @param restart settings for restarting the mount process if it is killed
      * @throws IOException if the filer does not respond or the directory cannot be mounted
      */
     public static Mount open(
@@ -111,7 +114,7 @@ public final class Mount implements AutoCloseable {
                 : directory(filer, options, clock);
         Path record = options.unstored().resolveSibling(options.unstored().getFileName() + ".nodes");
         List<KnownNode> known = restart.hasConnection() ? NodeLog.read(disk, record) : List.of();
-        // IDs increase across restarts, because no process allocates this many per second.
+        // Seed node IDs from the clock so that they increase across restarts; no process allocates 2^22 IDs per second.
         InodeTable nodes = new InodeTable(
                 options.path(), attributes.of(root), clock.instant().getEpochSecond() << IDS_IN_SECOND_BITS);
         ExecutorService threads = Executors.newThreadPerTaskExecutor(
@@ -262,7 +265,7 @@ public final class Mount implements AutoCloseable {
         });
     }
 
-    /** Runs blocking work on a virtual thread, as requests do, and waits for it. */
+    /** Runs a blocking task on a virtual thread, like a FUSE request, and waits for it to finish. */
     private static void await(Runnable work) {
         Thread worker = Thread.ofVirtual().start(work);
         try {

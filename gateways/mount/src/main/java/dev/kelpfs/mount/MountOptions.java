@@ -9,13 +9,13 @@ import java.nio.file.Path;
  *
  * @param path the directory on the filer; created if missing
  * @param directory the absolute path of the local mount point
- * @param source the source that {@code df} shows
+ * @param source the file system name shown by {@code df}
  * @param placement the placement of new data; empty fields fall back to the filer's rules
  * @param chunkBytes the maximum size of a new chunk
  * @param validNanos how long entries and attributes are cached while the change subscription is active
  * @param writeBytes memory for buffering writes until they reach the volume servers
  * @param showsSystem whether the filer's system directories are listed
- * @param unstored local directory for writes that the cluster cannot accept; exclusive to this mount
+ * @param spoolDirectory local directory for writes that the cluster cannot accept; exclusive to this mount
  */
 public record MountOptions(
         String path,

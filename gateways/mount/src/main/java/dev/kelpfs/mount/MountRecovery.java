@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restores the open files and working directories of applications after a previous mount process was killed. Anything
- * it cannot find becomes stale for them. Single-use and not thread-safe.
+ * Restores applications' open files and working directories after a previous mount process was killed. Handles that
+ * cannot be restored become stale. Single-use and not thread-safe.
  */
 final class MountRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(MountRecovery.class);
@@ -40,7 +40,7 @@ final class MountRecovery {
         for (KnownNode node : known) recovery.adopt(node.id());
     }
 
-    /** Adopts a node, parents first. */
+    /** Restores a node, after first restoring its ancestors. */
     private void adopt(long id) {
         KnownNode known = waiting.remove(id);
         if (known == null) return;

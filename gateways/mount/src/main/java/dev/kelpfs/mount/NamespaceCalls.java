@@ -97,7 +97,10 @@ final class NamespaceCalls {
         else respond(directory, name, entry.get(), mark, response);
     }
 
-    /** Returns whether the name may now refer to a different file, whose mapping must not be overwritten. */
+    /**
+     * Returns whether the name may have been rebound to a different file since the mark, in which case the fetched
+     * entry is stale.
+     */
     private boolean isReplacedSince(Inode directory, String name, Entry entry, Freshness.Mark mark) {
         return mount.freshness().isNameChangedSince(directory, name, mark)
                 && mount.nodes()
@@ -243,8 +246,8 @@ final class NamespaceCalls {
     }
 
     /**
-     * Returns whether an entry is the node's file. Another client may have replaced it, with the notification still in
-     * flight.
+     * Returns whether the filer's entry still refers to the node's file. Another client may have replaced the file, and
+     * the notification may still be in flight.
      */
     private boolean isSameFile(Entry remoteEntry, Optional<Inode> node) {
         return node.isPresent()
@@ -293,7 +296,8 @@ final class NamespaceCalls {
             if ((flags & EXCHANGE) != 0) exchange(from, name, to, newName);
             else replaced = rename(from, name, to, newName, (flags & NO_REPLACE) == 0);
         } finally {
-            // Release before taking a file's lock: committing a file acquires the two in the opposite order.
+            // Release the rename lock before taking a file's lock to avoid a deadlock: commits take them in the
+            // opposite order.
             mount.renames().writeLock().unlock();
         }
         if (replaced.isPresent()) files.orphaned(replaced.get().node, replaced.get().file, replaced.get().entry);

@@ -27,7 +27,7 @@ record CurrentKeys(StoredIdentities identities) implements KeyHolders {
 
     @Override
     public void recordUse(KeyHolder holder) {
-        // Skip sessions, which each have a new key.
+        // Do not track session keys: every session has a new one.
         if (isKnown(holder.key().id(), ""))
             identities.uses().recordUse(holder.key().id());
     }

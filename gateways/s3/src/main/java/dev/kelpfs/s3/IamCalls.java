@@ -37,7 +37,10 @@ import java.util.Optional;
  */
 record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Authorizer access, InstantSource clock) {
     private static final int MAX_BODY_BYTES = 256 << 10;
-    /** Larger STS calls contain policies, whose validation would stall the event loop. */
+    /**
+     * Maximum body size of an STS call handled on the event loop. Larger calls contain policies, which are too slow to
+     * validate there.
+     */
     private static final int MAX_INLINE_STS_BYTES = 4 << 10;
 
     private static final String STS_VERSION = "2011-06-15";
@@ -57,7 +60,7 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
     }
 
     /**
-     * Handles a call, including its error responses, because clients of these services cannot parse S3 errors.
+     * Handles a call. Also renders its errors, because IAM, STS and SNS clients cannot parse S3 error responses.
      *
      * @param unsigned the identity for unsigned calls; an anonymous caller has no permissions
      * @param isOpen whether unsigned calls are treated as coming from an administrator

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the connection alive during a slow copy or multipart completion, because clients and proxies time out after 60
- * seconds without data, some after 30. An operation that finishes sooner returns its real status. Otherwise the
- * response starts with status 200 and the XML declaration, followed by spaces until the operation ends, and then the
- * result document, which is an {@code Error} on failure. Thread-safe.
+ * Keeps the connection alive during a slow copy or multipart completion, because clients and proxies time out after 30
+ * to 60 seconds without data. A fast operation returns its real status. A slow one responds with status 200 and the XML
+ * declaration, sends whitespace until it finishes, and then sends the result document, or an {@code Error} document on
+ * failure. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Long-running operations.
  */
@@ -41,8 +41,7 @@ final class LongRequests {
     /**
      * Creates the handler.
      *
-     * @param keepAliveInterval the maximum time between bytes once the response has started; it starts after twice this
-     *     interval
+     * @param keepAliveInterval the time between keep-alive bytes; the first is sent after twice this interval
      */
     LongRequests(Duration keepAliveInterval, S3Errors errors) {
         this.keepAliveInterval = keepAliveInterval;

@@ -49,7 +49,8 @@ public record S3Config(
     /**
      * Operator-tunable behavior.
      *
-     * @param signedHost the host that clients sign, if proxies do not forward it; empty if unset
+     * @param signedHost the host name that clients use in signatures, for proxies that do not forward it; empty if
+     *     unset
      * @param allowedOrigins origins allowed to access buckets that have no CORS rules; may contain {@code *}
      * @param deletesFullBuckets whether DeleteBucket also deletes the objects, unless they are locked
      * @param createsBuckets whether an administrator's upload creates a missing bucket

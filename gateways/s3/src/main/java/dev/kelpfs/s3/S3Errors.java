@@ -29,9 +29,9 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
     }
 
     /**
-     * Returns the error document for an operation that fails after its response has started with status 200. minio-go,
-     * which {@code mc} uses, ignores the root element of a copy result and would treat the error as a success without
-     * an ETag. An invalid timestamp makes it fail; other clients ignore the timestamp.
+     * Returns the error document for an operation that fails after status 200 has been sent. minio-go, which {@code mc}
+     * uses, ignores the root element of a copy result and would treat the error as a success without an ETag. The
+     * document therefore includes an invalid timestamp, which makes minio-go fail and which other clients ignore.
      */
     Response afterStart(Request request, Throwable failure) {
         S3Exception s3Exception = s3Exception(failure);

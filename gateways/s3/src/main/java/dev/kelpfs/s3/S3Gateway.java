@@ -77,7 +77,7 @@ final class S3Gateway implements BlockingHandler {
             ObjectTree objects,
             Optional<IamCalls> iam) {}
 
-    /** Hook that runs before an administrator uploads to a bucket that may not exist. */
+    /** Hook that can auto-create a missing bucket before an administrator's upload. */
     @FunctionalInterface
     interface MissingBuckets {
         void provide(String bucket, Identity owner) throws IOException;
@@ -142,7 +142,8 @@ final class S3Gateway implements BlockingHandler {
     }
 
     /**
-     * Adds the bucket's region to an error. Clients discover it by sending an unsigned request and reading the denial.
+     * Adds the bucket's region to an error, because clients discover the region from the 403 response to an unsigned
+     * request.
      */
     private S3Exception withRegion(S3Exception rejected, String bucket) throws IOException {
         services.objects
@@ -167,7 +168,7 @@ final class S3Gateway implements BlockingHandler {
         S3Operation operation = OperationTable.find(request, address, parameters);
         exchange.operation(operation, sender.identity());
         services.limits.enter(request, operation.action(), address.bucket());
-        // The permission check and the handler read the bucket too, so this lookup is free.
+        // No extra cost: the bucket entry is cached for the permission check and the handler.
         exchange.settings(services.objects.findBucket(address.bucket()));
         UnsupportedHeaders.reject(request);
         boolean isAnonymous = sender.identity().isEmpty() && caller != LOCAL;
@@ -183,7 +184,7 @@ final class S3Gateway implements BlockingHandler {
                 && permissions.allow(S3Operation.CREATE_BUCKET, address.bucket(), "");
         if (mayCreateBucket) services.missing.provide(address.bucket(), caller);
         if (operation == S3Operation.DELETE_OBJECTS) permissions = auditDeletions(permissions, exchange);
-        // These operations check permissions themselves, per key or for the form's signer.
+        // Batch deletes check permissions per key, and POST uploads check those of the form's signer.
         if (operation != S3Operation.DELETE_OBJECTS && operation != S3Operation.POST_OBJECT) {
             S3Operation effective = operation.ofVersion(parameters.text("versionId"));
             permissions.require(effective, request.headers(), address.bucket(), address.key());
@@ -198,7 +199,7 @@ final class S3Gateway implements BlockingHandler {
     }
 
     /**
-     * Returns the origin to record with the objects that a request changes, or empty if the bucket has no event
+     * Returns the event origin to attach to the objects that a request changes, or empty if the bucket has no event
      * notifications.
      */
     private static Optional<EventOrigin> origin(RequestContext exchange, S3Operation operation, Identity caller) {
@@ -210,7 +211,7 @@ final class S3Gateway implements BlockingHandler {
                 found -> new EventOrigin(found, exchange.id(), BucketHosts.client(exchange.request()), caller.name()));
     }
 
-    /** Records for the audit log the keys that a batch delete is allowed to delete. */
+    /** Wraps the permissions so that each key authorized in a batch delete is recorded for the audit log. */
     private static Permissions auditDeletions(Permissions permissions, RequestContext exchange) {
         return (operation, bucket, key) -> {
             boolean isAllowed = permissions.allow(operation, bucket, key);

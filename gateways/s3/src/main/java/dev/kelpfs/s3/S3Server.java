@@ -153,7 +153,7 @@ public final class S3Server implements AutoCloseable {
         ClientTls tls =
                 new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
         FilerClientOptions options = FilerClientOptions.of(filers).withTls(tls).forServer();
-        // The keys are only available once the server is created, which in turn needs the file tree.
+        // Set later to break a cycle: the token key comes from the server, which needs the file tree first.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 config.options().encryptsData() ? options.withEncryptedData() : options,
@@ -204,7 +204,7 @@ public final class S3Server implements AutoCloseable {
      * Assembles the gateway.
      *
      * @param localFiles the files of an in-process filer, if any
-     * @param readiness returns the reason why no object data can be served, or empty if some can
+     * @param readiness returns the reason why the cluster cannot serve object data, or empty if it is ready
      */
     private static void wire(
             ServerBuilder server,
@@ -299,9 +299,9 @@ public final class S3Server implements AutoCloseable {
         routes.get("/readyz", EventLoopHandler.blocking(request -> ready(files, readiness)));
         for (String bucket : config.buckets()) buckets.createIfMissing(bucket);
         listen(server, config, new RequestObserver(server.requestIds(), limits, accessLogs), routes.build());
-        // Closed before the listeners, which wait for responses to finish.
+        // Added last so that the notification streams close before the listeners, which wait for open responses.
         server.addPart(streams);
-        // The server's address is known from this point.
+        // Must follow listen(), which determines the server's address.
         server.addPart(Deliveries.start(
                 files,
                 config.events(),
@@ -309,7 +309,7 @@ public final class S3Server implements AutoCloseable {
                 server.environment().ticker()));
     }
 
-    /** Handles a readiness probe. Nothing can be served without a filer and the cluster's data. */
+    /** Handles a readiness probe. The gateway is ready only if both the filer and the object data are reachable. */
     private static Response ready(FileTree files, Supplier<Optional<String>> readiness) {
         Optional<String> problem = readiness.get();
         if (problem.isPresent()) throw new HttpException(503, problem.get());
@@ -366,7 +366,7 @@ public final class S3Server implements AutoCloseable {
         UnaryOperator<HttpServerOptions> common = options -> options.withTimeouts(timeouts)
                 .withErrors(new S3Errors(server.requestIds(), config.hosts()))
                 .withObserver(observer)
-                // Mutations are signed, so cross-site pages cannot forge them on behalf of their visitors.
+                // Allow all origins: mutations require a signature, so they are not vulnerable to CSRF.
                 .withAllowedOrigins(origin -> true);
         if (https.isEmpty()) {
             server.http(routes, common);
@@ -547,8 +547,8 @@ public final class S3Server implements AutoCloseable {
     }
 
     /**
-     * Reports the key created on first startup, unless other identities exist. Reports again if several gateways each
-     * created one.
+     * Passes the key created on first startup to the callback, unless other identities exist. Calls it again if another
+     * gateway's initial key supersedes this one.
      */
     public void announceFirstKey(Consumer<AccessKey> to) {
         identities.announceFirstKey(to);

@@ -25,16 +25,16 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Serves small object reads and STS calls on the event loop if everything they need is in this process's memory, and
- * all other requests on a thread that may block. Small bodies are buffered first, because that memory is cheaper than a
- * thread waiting for them.
+ * Serves small object reads and STS calls directly on the event loop when all required data is in memory, and offloads
+ * all other requests to a blocking thread. Small request bodies are buffered before offloading, which is cheaper than
+ * having a thread wait for them.
  */
 record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxies proxies, Optional<Memory> memory)
         implements EventLoopHandler {
     private static final int MAX_BUFFERED_BYTES = 64 << 10;
     private static final int OK = 200;
 
-    /** A filer and a volume server in this process. */
+    /** The in-process filer and volume server that make event-loop reads possible. */
     record Memory(LocalFiles files, LocalVolumes volumes, BucketHosts hosts, ObjectTree objects) {
         /** Returns the in-memory read context, or empty if the object's entry is not in memory. */
         Optional<MemoryReads> reads(Request request) throws IOException {
@@ -62,7 +62,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
             if (reads.isPresent() && respond(exchange, reads.get(), memory.get().volumes())) return;
         }
         long bytes = request.contentLength();
-        // A client waiting for 100 Continue must be rejected before it sends its body.
+        // Do not buffer requests with an Expect header: any rejection must be sent before the client uploads the body.
         boolean isCollected = bytes > 0
                 && bytes <= MAX_BUFFERED_BYTES
                 && !request.headers().contains(HttpHeaderNames.EXPECT)
@@ -86,7 +86,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         exchange.offload(gateway);
     }
 
-    /** Returns whether a request is a plain object read that can safely be handled twice. */
+    /** Returns whether a request is a plain object read, which is safe to rerun on another thread. */
     private static boolean isPlainRead(Request request) {
         String query = request.rawQuery();
         // The Go and JavaScript SDKs add the operation name to the query.
@@ -116,8 +116,8 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
     }
 
     /**
-     * Attaches the data to the response. Returns empty if it does not match the object's size, in which case the
-     * response reads the data itself.
+     * Attaches the data to the response. Returns empty if the data's length differs from the object's size, in which
+     * case the regular read path is used.
      */
     private static Optional<Response> with(Response response, ByteBuf data, long bytes) {
         if (data.readableBytes() == bytes) return Optional.of(response.body(data));

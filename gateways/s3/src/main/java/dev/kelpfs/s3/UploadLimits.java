@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /**
- * Limits in-flight request bodies by count and total size. A request over the limit waits for a while and then gets
- * SlowDown. Thread-safe.
+ * Limits in-flight request bodies by count and total size. A request over the limit waits up to 10 seconds and then
+ * fails with SlowDown. Thread-safe.
  */
 final class UploadLimits {
     private static final Duration MAX_WAIT = Duration.ofSeconds(10);

@@ -440,7 +440,7 @@ class RemoteGatewayIT {
                             request -> request.bucket("moving").key("copies/x"),
                             RequestBody.fromBytes(new byte[5_000])))
                     .as("reports the cause of the failure")
-                    .hasMessageContaining("replication 100 needs 2 data centers, 1 is known")
+                    .hasMessageContaining("replication 100 needs 2 data centers, but only 1 is known")
                     .isInstanceOfSatisfying(
                             S3Exception.class,
                             full -> assertThat(full.statusCode()).isEqualTo(503));

@@ -79,7 +79,7 @@ public final class SftpServer {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
         ClientTls tls =
                 new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
-        // The keys are only available once the server is created, which in turn needs the file tree.
+        // Set later to break a cycle: the token key comes from the server, which needs the file tree first.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 FilerClientOptions.of(filers).withTls(tls).forServer(),
@@ -103,12 +103,13 @@ public final class SftpServer {
                 SftpUsers.open(config.users(), identities, new FileAccess(files, identities, environment.clock()));
         server.onReload(users::reload);
         SshServer ssh = SshServer.setUpDefaultServer();
-        // Closed after the sessions, so that it waits until their interrupted uploads have been saved.
+        // Added before the SSH server so that it closes after the sessions and waits for interrupted uploads to be
+        // saved.
         ExecutorService leftovers = server.addPart(Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("kelp-sftp-leftover-", 0).factory()));
         ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKeys(config, files, environment)));
         ssh.addSessionListener(new SessionLimiter());
-        // Each channel has its own threads and memory.
+        // Limit channels and handles, since each channel uses its own threads and memory.
         CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(ssh, MAX_CHANNELS);
         SftpModuleProperties.MAX_OPEN_HANDLES_PER_SESSION.set(ssh, MAX_OPEN_FILES);
         authenticate(ssh, config.logins(), Authentication.of(users, config.authorities()));
@@ -150,7 +151,8 @@ public final class SftpServer {
         ssh.setPublickeyAuthenticator(authentication::byKey);
         CoreModuleProperties.MAX_AUTH_REQUESTS.set(ssh, logins.attempts());
         CoreModuleProperties.AUTH_TIMEOUT.set(ssh, logins.time());
-        // A mounted directory may be idle for days; broken connections are detected by the keep-alives below.
+        // Disable the idle timeout, since a mounted directory may be idle for days. Keep-alives detect broken
+        // connections.
         CoreModuleProperties.IDLE_TIMEOUT.set(ssh, Duration.ZERO);
         if (logins.aliveInterval().isPositive()) ssh.setSessionHeartbeat(HeartbeatType.IGNORE, logins.aliveInterval());
         if (!logins.banner().isEmpty()) CoreModuleProperties.WELCOME_BANNER.set(ssh, logins.banner());

@@ -32,9 +32,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The SFTP subsystem for a session's files. It differs from the library's in three ways: attributes come from the open
- * file rather than its path, a listing takes one filer request, and an upload that the client did not close never
- * becomes a file.
+ * The SFTP subsystem for a session's files. It differs from the SSH library's implementation in three ways: attributes
+ * come from the open file rather than its path, a listing takes one filer request, and an upload is committed only if
+ * the client closes it.
  */
 final class TreeSubsystem extends SftpSubsystem {
     private static final Logger LOG = LoggerFactory.getLogger(TreeSubsystem.class);
@@ -131,8 +131,8 @@ final class TreeSubsystem extends SftpSubsystem {
     }
 
     /**
-     * Sends newer status codes as a generic failure with a message, because nearly all clients would report "unknown
-     * status".
+     * Maps status codes that SFTP version 3 lacks to a generic failure with a message, because most clients would show
+     * them as "unknown status".
      */
     @Override
     protected void sendStatus(Buffer buffer, int id, int status, String message, String language) throws IOException {
@@ -143,19 +143,19 @@ final class TreeSubsystem extends SftpSubsystem {
     }
 
     /**
-     * Sends an error and logs server faults. The library's own logging is off, because it reports every client
-     * disconnect.
+     * Sends an error status and logs server faults. The SSH library's own logging is disabled because it reports every
+     * client disconnect.
      */
     @Override
     protected void sendStatus(Buffer buffer, int id, Throwable failure, int command, Object... details)
             throws IOException {
-        // The filer rejects some changes only when it receives the file's content.
+        // Unwrap the failure: the filer rejects some changes only during the content upload.
         Throwable reported = SftpErrors.find(failure);
         int status = SftpHelper.resolveSubstatus(reported);
         if (SftpErrors.isExplained(reported) && ((FileSystemException) reported).getReason() != null) {
             sendStatus(buffer, id, status, ((FileSystemException) reported).getReason(), "");
         } else if (SftpErrors.isExplained(reported) || reported instanceof EOFException) {
-            // The library reports only the type of error.
+            // Safe to delegate: the SSH library sends only the error type, not the details.
             super.sendStatus(buffer, id, reported, command, details);
         } else {
             // Internal errors can contain server addresses and other users' paths, so do not send them to the client.
@@ -174,7 +174,8 @@ final class TreeSubsystem extends SftpSubsystem {
 
     @Override
     public void destroy(ChannelSession channel) {
-        // The library is about to close all handles as if the client had closed them.
+        // Close the file system first; otherwise the SSH library would close all handles normally and commit incomplete
+        // uploads.
         if (fileSystem instanceof TreeFileSystem files) files.close();
         super.destroy(channel);
     }

@@ -14,16 +14,16 @@ import java.util.Locale;
  * An authenticated request.
  *
  * @param path the entry that the request targets
- * @param conditions conditions from the {@code If} header, which are known to hold
+ * @param conditions conditions from the {@code If} header, already verified
  */
 record DavCall(Request request, EntryPath path, Caller caller, IfHeader conditions) {
     /**
-     * Sized for a file's properties, which are limited to 64 KiB. Once parsed, small elements take fifty times as much
-     * memory.
+     * Maximum XML body size, large enough for a file's properties, which are limited to 64 KiB. Kept low because
+     * parsing small elements inflates memory use about fiftyfold.
      */
     private static final int MAX_DOCUMENT_BYTES = 256 << 10;
 
-    /** How far below a directory a request reaches. */
+    /** Value of the {@code Depth} header: how many levels below a directory a request applies to. */
     enum Depth {
         ZERO,
         ONE,
@@ -53,7 +53,7 @@ record DavCall(Request request, EntryPath path, Caller caller, IfHeader conditio
     }
 
     /**
-     * Reads the request body as a document.
+     * Reads the XML request body into memory.
      *
      * @throws HttpException 413 if it is too large
      */

@@ -40,7 +40,8 @@ final class DavHandler implements BlockingHandler {
     @Override
     public Response handle(Request request) throws IOException, InterruptedException {
         String name = request.method().name();
-        // Windows queries the server's compliance class before it prompts for a password.
+        // OPTIONS needs no authentication: Windows queries the server's compliance class before it prompts for a
+        // password.
         if (name.equals("OPTIONS")) return options();
         Method method = methods.get(name);
         if (method == null)

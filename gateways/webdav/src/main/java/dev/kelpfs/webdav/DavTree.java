@@ -26,7 +26,7 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
     /**
      * Returns the entry at a path.
      *
-     * @throws HttpException 404 if it does not exist, or 403 if the caller is not allowed to know that
+     * @throws HttpException 404 if it does not exist, or 403 instead if the path is not visible to the caller
      */
     Entry require(DavCall call, EntryPath path) throws IOException {
         Optional<Entry> found = files.find(path);

@@ -16,8 +16,8 @@ import java.util.Base64;
 import java.util.Optional;
 
 /**
- * Authenticates requests. The user name is an access key id and the password is its secret key (RFC 7617). While the
- * key generated at first startup is the only one, clients on the same machine need no credentials.
+ * Authenticates requests with HTTP Basic authentication (RFC 7617): the user name is an access key id and the password
+ * is its secret key. As long as the only key is the one generated at first startup, local clients need no credentials.
  *
  * @param isEncrypted whether the port uses TLS
  * @param acceptsPlain whether passwords from remote clients are accepted without TLS
@@ -79,13 +79,13 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
                 .map(Identities.KeyHolder::identity);
     }
 
-    /** Compares in constant time for all passwords of a given length. */
+    /** Returns whether the password matches the key's secret, using a constant-time comparison. */
     private static boolean isSecret(AccessKey key, byte[] password) {
         return MessageDigest.isEqual(key.secret().getBytes(UTF_8), password);
     }
 
     private static Login as(Identity identity, boolean isAnonymous, Request request, boolean isSecure) {
-        // After the proxy headers are cleaned, this one holds only the client's address.
+        // After sanitizing the proxy headers, X-Forwarded-For holds only the client's address.
         String address = request.header("x-forwarded-for")
                 .orElseGet(() -> request.remoteAddress().getAddress().getHostAddress());
         return new Login(

@@ -26,7 +26,7 @@ record Properties(DavTree tree) {
     private static final int MULTI_STATUS = 207;
     private static final int PAGE = 1000;
     private static final int MAX_DESCENDANTS = 20_000;
-    /** Maximum size of a response for a whole tree, which is built in memory. */
+    /** Maximum size of a {@code Depth: infinity} response, which is built in memory. */
     private static final int MAX_RESPONSE_CHARACTERS = 64 << 20;
 
     private static final String BEGIN =

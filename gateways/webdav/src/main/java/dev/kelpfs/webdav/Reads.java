@@ -48,7 +48,8 @@ record Reads(DavTree tree, RangeResponses ranges) {
             ContentHeaders.lastModified(response, entry.getAttributes().getMtime());
             ContentHeaders.typeAndName(
                     response, path.name(), entry.getAttributes().getMime(), ResponseOptions.NONE);
-            // Do not sniff the content type: a browser would run uploaded files as web pages.
+            // Set an explicit type to prevent content sniffing, which could make a browser render an uploaded file as a
+            // web page.
             if (response.header("Content-Type").isEmpty()) response.header("Content-Type", OCTET_STREAM);
         });
     }

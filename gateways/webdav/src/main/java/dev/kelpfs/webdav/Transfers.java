@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Handles COPY and MOVE. A directory that is being replaced is renamed first and deleted last, so that a failure leaves
- * either the old files or the new ones.
+ * Handles COPY and MOVE. An existing destination directory is moved aside first and deleted last, so that a failure
+ * leaves either the old files or the new ones.
  */
 record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     private static final int CREATED = 201;
@@ -62,8 +62,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     }
 
     /**
-     * Copies a directory, or a file over a directory. Each file is written directly to its final path, because that
-     * path's rules may forbid moving it afterwards.
+     * Copies a directory, or a file over a directory. Each file is written directly to its final path, because the path
+     * rules there may forbid a later rename.
      */
     private void copyTree(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isReplaced, boolean isDeep)
             throws IOException {

@@ -21,7 +21,7 @@ record UrlPaths(EntryPath root) {
      * @throws HttpException 400 if the path is invalid
      */
     EntryPath of(Request request) {
-        // No client sends a fragment on purpose, and stripping it would modify the wrong file.
+        // Reject fragments: no client sends one on purpose, and stripping it would target the wrong file.
         if (request.rawPath().indexOf('#') >= 0)
             throw new HttpException(400, "the path contains a fragment; encode # as %23");
         return entry(request.path());

@@ -27,7 +27,7 @@ public record WebDavConfig(
         Storage storage,
         TrustedProxies proxies) {
     /**
-     * Data placement for new files. Path rules supply any unset values.
+     * Data placement for new files. Unset values default to the path rules.
      *
      * @param chunkBytes maximum chunk size; 0 leaves it unset
      */

@@ -61,7 +61,7 @@ public final class WebDavServer {
         ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
         ClientTls tls =
                 new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
-        // The keys are not known until the server is built, which in turn needs the file tree.
+        // Set later to break a circular dependency: the keys come from the server, which needs the file tree.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
                 FilerClientOptions.of(filers).withTls(tls).forServer(),

@@ -6,14 +6,15 @@ import dev.kelpfs.wire.remote.RemoteProto;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
 
 /**
- * Preloads, on a background thread, the classes that later servers need while the first server is starting. Each call
- * below loads several hundred classes; without this, the first cluster in a JVM takes 25% longer to start on two cores.
+ * Preloads the volume server and filer classes on a background thread while the master is starting. Each call below
+ * loads several hundred classes; without this, the first cluster in a JVM takes 25% longer to start on two cores.
  */
 final class ClassPreloader {
     private ClassPreloader() {}
 
     /**
-     * Starts preloading and returns immediately. Any failure recurs, and is reported, where the class is actually used.
+     * Starts preloading and returns immediately. Failures need no handling here, because they resurface when the class
+     * is first used.
      */
     static void load() {
         Thread.ofPlatform().name("kelp-early-classes").daemon().start(() -> {

@@ -17,15 +17,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * Starts and stops clusters for an application that cannot see Kelp's classes. Requests are lists of strings, and
- * replies are string maps. Thread-safe.
+ * Starts and stops clusters on behalf of an application that has no access to Kelp's classes. Requests are lists of
+ * strings, and replies are string maps. Thread-safe.
  *
  * <pre>
  * start DIRECTORY BUCKET…    starts a cluster in an empty directory; returns cluster (its id), endpoint,
  *                            accessKey, secretKey, filer, files, master
  * stop CLUSTER               stops the cluster and keeps its files
- * volumes CLUSTER STATE      sets the volume server "away" or "back", or its disk "full" or "free"
- * master CLUSTER STATE       sets the master "away" or "back"
+ * volumes CLUSTER STATE      stops ("away") or restarts ("back") the volume server, or marks its
+ *                            disk "full" or "free"
+ * master CLUSTER STATE       stops ("away") or restarts ("back") the master
  * </pre>
  * A failed request throws an {@link UncheckedIOException} or {@link IllegalArgumentException} with a user-facing
  * message.

@@ -10,7 +10,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/** A disk on which no file can grow while it is marked full. Thread-safe if the underlying disk is. */
+/**
+ * A disk that can simulate being full: while it is marked full, writes that would extend a file fail. Thread-safe if
+ * the underlying disk is.
+ */
 final class FillableDisk extends ForwardingDisk {
     private volatile boolean full;
 

@@ -23,7 +23,8 @@ import java.util.concurrent.locks.LockSupport;
 /** An in-process master, volume server, filer and S3 gateway on free loopback ports. Thread-safe. */
 final class LocalCluster implements AutoCloseable {
     /**
-     * Grows one volume at a time, because each bucket has dedicated volumes and tests use many buckets with few files.
+     * Allocates one volume at a time, because each bucket has dedicated volumes and tests use many buckets with few
+     * files.
      */
     private static final GrowthSettings ONE_VOLUME = new GrowthSettings(1, 1, 1, 1, 0.9, false, false);
 
@@ -58,21 +59,18 @@ final class LocalCluster implements AutoCloseable {
                 .start();
     }
 
-    /** Stops the master; {@link #restartMaster} starts its successor. */
+    /** Stops the master. Use {@link #restartMaster} to start it again. */
     void stopMaster() {
         cluster.master().stop();
     }
 
-    /**
-     * Starts a successor to the stopped master with all committed state, and blocks until the cluster is writable
-     * again.
-     */
+    /** Restarts the master from its committed state, and blocks until the cluster is writable again. */
     void restartMaster() throws IOException {
         cluster.master().start();
         awaitWritable();
     }
 
-    /** Ends the volume server; {@link #restartVolumes} brings it back with its data. */
+    /** Stops the volume server. Use {@link #restartVolumes} to start it again with its data intact. */
     void stopVolumes() {
         cluster.volumeServer().stop();
     }

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Configures Netty without native code, which would trigger warnings in the host JVM, and without JFR events, which
- * account for a tenth of startup time. Netty reads these system properties once, during class initialization. They are
- * set only for that moment, because the host application may use its own Netty.
+ * Disables Netty's native code, which would trigger warnings in the host JVM, and its JFR events, which account for 10%
+ * of startup time. Netty reads these system properties once, during class initialization. They are restored immediately
+ * afterwards, because the host application may use its own Netty.
  */
 final class NettySettings {
     private static final Map<String, String> SETTINGS =

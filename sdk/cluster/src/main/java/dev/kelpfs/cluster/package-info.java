@@ -1,6 +1,6 @@
 /**
- * Small clusters that run inside an application's JVM, for its tests. Start at
- * {@link dev.kelpfs.cluster.ClusterControl}, the only class that the application can reach.
+ * Small in-process clusters for an application's tests. Start at {@link dev.kelpfs.cluster.ClusterControl}, the only
+ * class that is accessible to the application.
  */
 @NullMarked
 package dev.kelpfs.cluster;

@@ -68,7 +68,7 @@ public final class EmbeddedKelp implements AutoCloseable {
         return property("accessKey");
     }
 
-    /** Returns the secret of that access key. */
+    /** Returns the secret key for {@link #accessKey}. */
     public String secretKey() {
         return property("secretKey");
     }

@@ -47,7 +47,7 @@ public final class Faults {
         return () -> kelp.change(VOLUMES, "back");
     }
 
-    /** Makes the volume server's disk full. */
+    /** Simulates a full disk on the volume server. */
     public Fault diskFull() {
         kelp.change(VOLUMES, "full");
         return () -> kelp.change(VOLUMES, "free");

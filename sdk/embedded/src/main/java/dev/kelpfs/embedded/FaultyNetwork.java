@@ -22,7 +22,9 @@ final class FaultyNetwork implements AutoCloseable {
     private final InetSocketAddress server;
     private final ServerSocket listening;
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
-    /** Response bytes that may still pass before truncation; counted down by the connection that forwards them. */
+    /**
+     * Number of response bytes left to forward before the connection is cut. Decremented as responses are forwarded.
+     */
     private final AtomicLong breakAfter = new AtomicLong(NEVER);
 
     private volatile long delayMillis;

@@ -12,8 +12,8 @@ import java.util.Properties;
 
 /**
  * Finds a local JDK that can run the servers. Checks {@code kelp.java.home}, {@code KELP_JAVA_HOME} and
- * {@code JAVA_HOME} first, then the standard locations used by operating systems, IDEs, SDKMAN and GitHub runners. Only
- * reads their {@code release} files and never launches them.
+ * {@code JAVA_HOME} first, then the standard locations used by operating systems, IDEs, SDKMAN and GitHub runners.
+ * Candidates are never launched; the version is read from their {@code release} file.
  */
 final class NewerJava {
     private static final String PROPERTY = "kelp.java.home";

@@ -16,9 +16,9 @@ import java.util.jar.JarFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the servers and their libraries from this class's jar, where they are stored under names that no other class
- * loader resolves. They see only the JDK and each other, so the host application can use any version of the same
- * libraries.
+ * An isolating class loader for the servers and their libraries, which are stored in this class's jar under names that
+ * no other class loader resolves. The loaded classes see only the JDK and each other, so the host application can use
+ * any version of the same libraries.
  */
 final class ServerClasses extends ClassLoader {
     private static final String PREFIX = "kelp-program/";

@@ -15,13 +15,14 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A directory that is deleted on close. A lock file marks it as in use, so if the JVM is killed, the next one on this
- * machine can delete it. Thread-safe.
+ * A directory that is deleted on close. A lock file marks it as in use, so that a later JVM can detect and delete a
+ * directory abandoned by a killed process. Thread-safe.
  */
 final class TemporaryDirectory implements AutoCloseable {
     private static final String PREFIX = "kelp-embedded-";
     /**
-     * Prefix of this JVM's directories, which cleanup skips: opening and closing the lock file would release the lock.
+     * Name prefix of the directories owned by this JVM. Cleanup skips them, because opening and closing their lock
+     * files would release the locks.
      */
     private static final String OWN_PREFIX = PREFIX + ProcessHandle.current().pid() + "-";
 
@@ -54,14 +55,14 @@ final class TemporaryDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns the subdirectory for the owner's data. */
+    /** Returns the subdirectory in which the caller stores its data. */
     Path data() {
         return root.resolve("data");
     }
 
     /**
-     * Deletes directories left behind by killed JVMs. Considers only those owned by the same user, so that it cannot be
-     * tricked into deleting other files.
+     * Deletes directories left behind by killed JVMs. Only directories owned by the current user are considered, so
+     * that another user cannot trick this process into deleting arbitrary files.
      */
     private static void deleteAbandoned(Path own) throws IOException {
         try (DirectoryStream<Path> others = Files.newDirectoryStream(own.getParent(), PREFIX + "*")) {

@@ -48,7 +48,7 @@ public final class KelpServer
 
     private final String[] buckets;
 
-    /** Number of active classes and tests. Nested ones start before the enclosing one ends. */
+    /** Reference count of the running test classes and tests, which may be nested. */
     @GuardedBy("this")
     private int users;
 
@@ -82,7 +82,7 @@ public final class KelpServer
         return kelp().accessKey();
     }
 
-    /** Returns the secret of that access key. */
+    /** Returns the secret key for {@link #accessKey}. */
     public String secretKey() {
         return kelp().secretKey();
     }

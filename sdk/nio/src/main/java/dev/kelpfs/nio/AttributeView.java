@@ -24,7 +24,7 @@ final class AttributeView implements PosixFileAttributeView {
     /**
      * Creates a view.
      *
-     * @param name basic, owner or posix
+     * @param name the view name: {@code basic}, {@code owner} or {@code posix}
      */
     AttributeView(String name, KelpPath path, LinkOption... options) {
         this.name = name;

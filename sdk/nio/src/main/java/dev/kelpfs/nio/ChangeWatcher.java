@@ -116,7 +116,7 @@ final class ChangeWatcher implements WatchService {
                     next.get().getEventsList().forEach(this::add);
                 }
             } catch (IOException lost) {
-                // Also thrown after cancel.
+                // The connection was lost or the key was cancelled; either way, the key is invalidated below.
             } finally {
                 invalidate(true);
             }

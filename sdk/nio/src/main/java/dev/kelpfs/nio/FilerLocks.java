@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * File locks that this JVM holds on the filer, where they also apply to mounts and other clients. They are renewed
- * until released, and expire 15 seconds after this JVM exits. Thread-safe.
+ * File locks that this JVM holds on the filer, which also enforces them against mounts and other clients. Each lock is
+ * a lease that is renewed until released and expires 15 seconds after this JVM exits. Thread-safe.
  *
  * <p>Source: docs/protocol/filer.md, File locks.
  */
@@ -73,8 +73,8 @@ final class FilerLocks implements AutoCloseable {
                 PosixLockResponse response = send(PosixLockOp.TRY_LOCK, path, requested);
                 isGranted = response.getGranted();
                 if (isGranted) return Optional.of(requested);
-                // Neither granted nor in conflict: the filer has just restarted and is waiting for existing locks to be
-                // reclaimed.
+                // A denial without a conflict means that the filer has just restarted and is in its grace period for
+                // reclaiming locks, so keep retrying.
                 if (response.getHasConflict() && !waits) return Optional.empty();
                 Thread.sleep(RETRY_DELAY_MILLIS);
             }
@@ -134,7 +134,7 @@ final class FilerLocks implements AutoCloseable {
                         .addAllLocks(locks)
                         .build());
             } catch (IOException unreachable) {
-                // The next renewal happens before the lock expires on the filer.
+                // Safe to ignore: the next renewal runs before the lease expires on the filer.
             }
         });
     }

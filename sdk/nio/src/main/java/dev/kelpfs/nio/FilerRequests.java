@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  * Writes require a Kelp filer. Thread-safe.
  */
 final class FilerRequests {
-    /** Larger writes go directly to the volume servers instead of through the filer. */
+    /** Maximum size of a write that is sent through the filer. Larger writes go directly to the volume servers. */
     private static final int MAX_PIECE_BYTES = 256 << 10;
 
     private final FilerClient client;
@@ -236,7 +236,7 @@ final class FilerRequests {
         client.data().sync(path, volumes);
     }
 
-    /** Returns the entry with readable content, fetching it from a mounted bucket first if necessary. */
+    /** Returns an entry whose content can be read, caching remote-only content first if necessary. */
     Entry readable(String path, Entry file) throws IOException {
         if (EntryContent.isEncryptedByGateway(file)) {
             throw new FileSystemException(path, null, "is encrypted by the S3 gateway and can only be read through it");

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A snapshot of an entry's attributes. */
 record KelpFileAttributes(Entry entry) implements PosixFileAttributes {
-    /** Ordered by mode bit, most significant first. */
+    /** All permissions, ordered by mode bit with the most significant first. */
     private static final PosixFilePermission[] PERMISSIONS = PosixFilePermission.values();
 
     private FuseAttributes attributes() {

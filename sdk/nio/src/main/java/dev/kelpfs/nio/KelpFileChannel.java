@@ -52,7 +52,10 @@ final class KelpFileChannel extends FileChannel {
 
     @GuardedBy("this")
     private long position;
-    /** Write buffer. Its first {@link #bufferedBytes} bytes are unflushed and belong at {@link #writeOffset}. */
+    /**
+     * Write buffer. Its first {@link #bufferedBytes} bytes are pending and will be written at file offset
+     * {@link #writeOffset}.
+     */
     @GuardedBy("this")
     private byte[] writeBuffer = EMPTY;
 
@@ -61,7 +64,7 @@ final class KelpFileChannel extends FileChannel {
 
     @GuardedBy("this")
     private long writeOffset;
-    /** Read-ahead buffer, starting at {@link #readOffset}. */
+    /** Read-ahead buffer, holding the file content that starts at {@link #readOffset}. */
     @GuardedBy("this")
     private byte[] read = EMPTY;
 
@@ -123,7 +126,7 @@ final class KelpFileChannel extends FileChannel {
         readOffset = at;
     }
 
-    /** Picks up changes by other clients, unless the path now refers to a different file. */
+    /** Reloads the entry to pick up other clients' changes, unless the path now refers to a different file. */
     @GuardedBy("this")
     private void refresh() throws IOException {
         Optional<Entry> now = files.find(path);
@@ -179,11 +182,10 @@ final class KelpFileChannel extends FileChannel {
     private void flush(boolean synced) throws IOException {
         if (bufferedBytes == 0) return;
         EntryModification.Builder change = modification().setModifiedNs(now()).setDurable(synced);
-        // Other clients may have appended in the meantime; this data then goes after theirs.
+        // If other clients have appended in the meantime, the filer places this data after theirs.
         if (access.appends) change.setAppendedAt(writeOffset);
         byte[] content = Arrays.copyOf(writeBuffer, bufferedBytes);
-        // A failed flush is not retried: the caller that closes the file sees the error, and stale data is never
-        // mistaken for new.
+        // Clear the buffer first, so that a failed flush is reported once and its stale data is never written later.
         bufferedBytes = 0;
         take(files.write(change, content, writeOffset, synced));
     }
@@ -232,7 +234,7 @@ final class KelpFileChannel extends FileChannel {
         return this;
     }
 
-    /** When this returns, content and name survive a loss of power. */
+    /** Flushes the file's content and metadata to disk, so that they survive a power loss. */
     @Override
     public synchronized void force(boolean withAttributes) throws IOException {
         requireOpen();
@@ -304,7 +306,7 @@ final class KelpFileChannel extends FileChannel {
         }
     }
 
-    /** Called once per lock. Flushes first, so that the next holder sees all writes. */
+    /** Releases a lock on the filer; called once per lock. Flushes first, so that the next holder sees all writes. */
     void released(KelpFileLock lock, PosixLockRange range) throws IOException {
         locks.remove(lock);
         synchronized (this) {

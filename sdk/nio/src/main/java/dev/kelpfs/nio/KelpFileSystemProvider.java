@@ -58,8 +58,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The authority is a filer address, {@code host:port} or {@code host:port.grpcPort}, or a comma-separated list of
- * them. The first path opens the connection, which stays open until the JVM exits or the file system is closed.
- * Symbolic links are followed only in the last path component. Thread-safe.
+ * them. The connection is opened on first use and stays open until the JVM exits or the file system is closed. Symbolic
+ * links are followed only in the last path component. Thread-safe.
  */
 public final class KelpFileSystemProvider extends FileSystemProvider {
     static final String SCHEME = "kelp";

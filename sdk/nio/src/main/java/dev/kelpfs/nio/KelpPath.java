@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class KelpPath implements Path {
     private final KelpFileSystem fileSystem;
     private final boolean isAbsolute;
-    /** Empty for the root; a single empty name for the empty path. */
+    /** Path components: an empty list for the root, and a single empty string for the empty path. */
     private final List<String> names;
 
     private KelpPath(KelpFileSystem fileSystem, boolean isAbsolute, List<String> names) {
@@ -44,7 +44,7 @@ final class KelpPath implements Path {
     }
 
     /**
-     * Casts a path.
+     * Casts a path to {@code KelpPath}.
      *
      * @throws ProviderMismatchException if it belongs to another provider
      */

@@ -1,5 +1,5 @@
 /**
- * Kelp benchmarks, measured against the limits of the machine.
+ * Kelp benchmarks, which report results relative to baselines on the same machine.
  *
  * <p>{@link dev.kelpfs.benchmarks.harness} starts real servers and prints a results table ({@code ./bench}),
  * {@link dev.kelpfs.benchmarks.load} generates the requests, {@link dev.kelpfs.benchmarks.ceiling} provides the

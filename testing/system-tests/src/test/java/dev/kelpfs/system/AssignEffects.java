@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The parameters of an assign request and their observable effect on the assigned volume server. {@link EffectIT}
- * sends each one.
+ * The parameters of an assign request and their observable effect on the assigned volume server. {@link EffectIT} sends
+ * each one.
  *
  * @param name the parameter name
  * @param value a value that the cluster can satisfy

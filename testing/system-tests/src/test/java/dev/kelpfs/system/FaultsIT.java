@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tests three masters and three volume servers under load, with network failures and restarts. All tests share one
- * cluster. The faults covered by {@link FailoverIT} and {@link MembershipIT} are not repeated;
- * {@link FaultSoakIT} runs all of them.
+ * cluster. The faults covered by {@link FailoverIT} and {@link MembershipIT} are not repeated; {@link FaultSoakIT} runs
+ * all of them.
  */
 @ExtendWith(TestDirectories.class)
 class FaultsIT {

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lists directories that a running server or tool is modifying, where {@link Files#walk} would fail if a file
- * disappears.
+ * Lists a directory tree while a running server or tool is modifying it. Unlike {@link Files#walk}, tolerates files
+ * that disappear during the walk.
  */
 public final class LiveDirectory {
     private LiveDirectory() {}

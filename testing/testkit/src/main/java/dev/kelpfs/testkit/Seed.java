@@ -4,10 +4,10 @@ import java.security.SecureRandom;
 import java.util.SplittableRandom;
 
 /**
- * A test's source of randomness. {@link #announced(String)} prints the value, so that any run can be reproduced with
+ * A test's random seed. {@link #announced(String)} prints the value, so that any run can be reproduced with
  * {@code -Dkelp.seed=<value>}, which also works on the Maven command line.
  *
- * @param value the entire state: equal seeds produce equal runs
+ * @param value the seed value; equal seeds produce identical runs
  */
 public record Seed(long value) {
     /** System property that fixes the seed: a decimal number, or hexadecimal with a {@code 0x} prefix. */
@@ -39,7 +39,10 @@ public record Seed(long value) {
         return new Seed(z ^ z >>> 31);
     }
 
-    /** Returns {@code length} bytes that depend only on this seed. Cheap enough to regenerate for comparisons. */
+    /**
+     * Returns {@code length} pseudorandom bytes determined by this seed. They are cheap enough to regenerate instead of
+     * keeping an expected copy.
+     */
     public byte[] bytes(int length) {
         byte[] bytes = new byte[length];
         random().nextBytes(bytes);

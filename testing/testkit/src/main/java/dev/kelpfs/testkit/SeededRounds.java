@@ -22,7 +22,7 @@ public final class SeededRounds {
     /** System property: exact number of rounds, without a time budget. */
     public static final String ROUNDS_PROPERTY = "kelp.rounds";
 
-    /** System property: a single round to run. */
+    /** System property: the number of a single round to run, for reproducing a failure. */
     public static final String ROUND_PROPERTY = "kelp.round";
 
     /**

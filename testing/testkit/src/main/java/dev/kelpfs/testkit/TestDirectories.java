@@ -44,11 +44,15 @@ public final class TestDirectories implements ParameterResolver, AfterEachCallba
                 .isPresent();
     }
 
-    /** JUnit closes stored objects at the end of the test, which is when the result is known. */
+    /**
+     * Deletes or keeps a directory when JUnit closes its store at the end of the test, by which time the result is
+     * known.
+     */
     private record Closing(TestDirectory directory, ExtensionContext test) implements AutoCloseable {
         @Override
         public void close() {
-            // Store lookups include parent contexts, so the key contains the test's id.
+            // Store lookups fall back to parent contexts, so the key includes the test's id to avoid matching a
+            // parent's flag.
             boolean childFailed = test.getStore(NAMESPACE).get(FAILED_IN + test.getUniqueId()) != null;
             if (childFailed || failed(test)) directory.keep();
             directory.close();

@@ -25,8 +25,9 @@ import java.util.stream.Collectors;
 
 /**
  * Training run for the JVM's AOT cache, which the launcher creates once after each build. In server mode it starts
- * servers in empty directories (first one of each type, then three masters), stores, reads and deletes some files, and
- * restarts them. In tools mode it runs the short-lived commands. This is not a subcommand; only the launcher calls it.
+ * servers in empty directories (first an all-in-one server, then a three-master cluster), stores, reads and deletes
+ * some files, and restarts the cluster. In tools mode it runs the short-lived commands. This is not a subcommand; only
+ * the launcher calls it.
  *
  * <p>Arguments: {@code server <empty directory>} or {@code tools}.
  */
@@ -52,7 +53,7 @@ public final class AotCacheTraining {
             }
         } catch (Throwable failed) {
             failed.printStackTrace();
-            // Running servers would keep this process alive and block the build.
+            // Halt, because any servers still running would keep this process alive and block the build.
             Runtime.getRuntime().halt(ExitCode.FAILED.number());
         }
         System.exit(ExitCode.OK.number());
@@ -119,14 +120,15 @@ public final class AotCacheTraining {
         runCluster(members, volume);
         // Restart on the same directories to load the code that reads logs and volumes.
         runCluster(members, volume);
-        // Exercise the normal startup steps that training stubs out. Signals no longer matter at this point.
+        // Load the startup code that the training run otherwise stubs out. Installing real signal handlers is harmless
+        // at this point.
         new TextFiles();
         new ProcessSignals().install(() -> {});
     }
 
     /**
-     * Runs the masters, keyed by port, and a volume server that stops last. The leader stops first, to trigger a
-     * failover.
+     * Runs a cluster of masters, keyed by port, and one volume server. The leader is stopped first, to trigger a
+     * failover, and the volume server last.
      */
     private static void runCluster(Map<Integer, List<String>> masters, List<String> volume) throws Exception {
         Map<Integer, RunningServer> members = new LinkedHashMap<>();
@@ -143,7 +145,7 @@ public final class AotCacheTraining {
         }
     }
 
-    /** Creates a context that ignores the build user's environment and configuration files. */
+    /** Creates a context that ignores the environment and configuration files of the user running the build. */
     private static ProcessContext context(Signals signals) {
         return Main.context(Map.of(), file -> Optional.empty(), signals);
     }

@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /** Stores, reads and deletes small files the way curl does, for {@link AotCacheTraining}. */
 final class AotTrainingClient {
     /**
-     * Enough to exercise every code path several times. With more, the JVM would treat the code as hot and compile it
-     * on every start.
+     * Number of request rounds: enough to exercise every code path several times, but not so many that the JVM treats
+     * the code as hot and compiles it on every start.
      */
     private static final int ROUNDS = 40;
 
@@ -74,7 +74,7 @@ final class AotTrainingClient {
         }
     }
 
-    /** Connects as soon as the server, which is starting on another thread, is listening. */
+    /** Connects to a server that is starting on another thread, retrying until it is listening. */
     private static TrainingConnection connect(int port) throws IOException, InterruptedException {
         IOException last = new IOException("nothing is listening on port " + port);
         for (int i = 0; i < MAX_CONNECT_ATTEMPTS; i++) {
@@ -143,7 +143,7 @@ final class AotTrainingClient {
         if (number % 8 == 0) volume.call("DELETE", "/" + id, "", "");
     }
 
-    /** Retries until the server, which is starting on another thread, assigns an id. */
+    /** Sends assign requests until one succeeds, because the server is still starting on another thread. */
     private String firstAssign() throws IOException, InterruptedException {
         IOException last = new IOException("the master did not assign a file id");
         for (int i = 0; i < MAX_CONNECT_ATTEMPTS; i++) {

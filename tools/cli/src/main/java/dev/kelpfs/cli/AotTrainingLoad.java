@@ -14,11 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Sends the most common small requests often enough for the JVM to treat their code as hot, for
- * {@link AotCacheTraining}. The AOT cache stores the resulting profiles, so each server compiles that code from its
- * first requests.
+ * {@link AotCacheTraining}. The AOT cache stores the resulting profiles, so that servers can JIT-compile that code as
+ * soon as their first requests arrive.
  */
 final class AotTrainingLoad {
-    /** The launcher sets the optimizing compiler's threshold to 7,000 calls, and compilation lags by a few seconds. */
+    /**
+     * Number of requests per type. It exceeds the launcher's threshold of 7,000 calls for the optimizing compiler, with
+     * a margin because compilation lags by a few seconds.
+     */
     private static final int REQUESTS = 12_000;
     /** Time limit per request type. A slow machine collects less profile data but still finishes. */
     private static final Duration TIME_LIMIT = Duration.ofSeconds(40);
@@ -64,7 +67,7 @@ final class AotTrainingLoad {
     }
 
     /**
-     * Returns the path for a request number.
+     * Returns the file id path to use for the given request number.
      *
      * @param firstIds the first id of each assigned range of consecutive keys
      */
@@ -77,9 +80,9 @@ final class AotTrainingLoad {
     }
 
     /**
-     * Sends a request for each number below a limit, or until time runs out.
+     * Sends requests numbered from 0 up to a limit, stopping early if time runs out.
      *
-     * @return the first number that was not sent, or the limit
+     * @return the lowest request number that was not sent, or the limit if all were sent
      * @throws IllegalStateException if too many requests failed for the profile to be useful
      */
     private static int repeat(int port, int limit, Request request) throws InterruptedException, ExecutionException {

@@ -17,8 +17,8 @@ final class HelpText {
 
     private static final Set<String> ALL = Set.of("-all", "--all");
     /**
-     * The most commonly used commands. The overview gives each a summary line and lists only the names of the rest, so
-     * that it fits on one screen.
+     * The most commonly used commands. To fit on one screen, the overview shows a summary line only for these, and
+     * lists the other commands by name.
      */
     private static final Set<String> COMMON = Set.of(
             "mini",
@@ -116,7 +116,7 @@ final class HelpText {
         err.flush();
     }
 
-    /** Returns all flags, or the common ones with a hint on how to list the rest. */
+    /** Returns the help text for all flags, or for only the common flags with a hint on how to list the rest. */
     private static String flags(Command command, boolean showsAll) {
         if (showsAll || command.commonFlags().isEmpty()) return FlagUsage.withoutOptions(command.flags());
         return FlagUsage.of(command.flags(), command.commonFlags())

@@ -30,7 +30,7 @@ public final class Main {
         System.exit(new Weed(Commands.all(), context).run(List.of(arguments)).number());
     }
 
-    /** Creates the context for this machine. The parameters are the parts that a training run replaces. */
+    /** Creates the real process context. The parameters are the dependencies that the AOT training run stubs out. */
     static ProcessContext context(Map<String, String> environment, TextFileReader files, Signals signals) {
         Terminals terminals = new ProcessTerminals();
         OutputStream err = new FileOutputStream(FileDescriptor.err);
@@ -54,13 +54,13 @@ public final class Main {
                 signals);
     }
 
-    /** Process-wide singletons, created lazily. */
+    /** Lazy holder for process-wide singletons. */
     private static final class Machine {
         static final Disk DISK = RealDisk.create();
         static final SecureRandom RANDOM = new SecureRandom();
     }
 
-    /** Always writes UTF-8, regardless of the locale, as log collectors expect. */
+    /** Returns a stream that always writes UTF-8, regardless of the locale, as log collectors expect. */
     private static PrintStream utf8(OutputStream target) {
         return new PrintStream(target, true, StandardCharsets.UTF_8);
     }

@@ -9,8 +9,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Handles this process's signals. Uses {@code sun.misc.Signal}, the only way to exit with 0 on TERM and to survive HUP.
- * It is called reflectively, because the compiler warns about every direct use. Thread-safe.
+ * Handles this process's signals. Uses {@code sun.misc.Signal}, the only API that allows exiting with status 0 on
+ * SIGTERM and surviving SIGHUP. The API is called reflectively, because the compiler warns about every direct use.
+ * Thread-safe.
  */
 final class ProcessSignals implements Signals {
     private static final int STATUS_AFTER_TIMEOUT = 1;
@@ -38,7 +39,10 @@ final class ProcessSignals implements Signals {
         return stopping.await(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Shuts down gracefully on the first signal and halts on the second. Acknowledged data is already on disk. */
+    /**
+     * Shuts down gracefully on the first signal and halts on the second. Halting is safe, because acknowledged data is
+     * already on disk.
+     */
     private void stopOrHalt() {
         if (stopping.getCount() == 0) Runtime.getRuntime().halt(STATUS_AFTER_TIMEOUT);
         stop();

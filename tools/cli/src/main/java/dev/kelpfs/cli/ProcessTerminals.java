@@ -23,7 +23,7 @@ final class ProcessTerminals implements Terminals {
         }
     }
 
-    /** Linked lazily, because most commands never need it. */
+    /** Lazy holder for the {@code isatty} handle, which most commands never need. */
     private static final class Native {
         static final @Nullable MethodHandle ISATTY = link();
 

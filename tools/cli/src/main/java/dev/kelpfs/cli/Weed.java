@@ -64,8 +64,8 @@ final class Weed {
     }
 
     /**
-     * Returns the error for unexpected positional arguments. SeaweedFS ignores them along with all subsequent flags, so
-     * {@code -filer false -dir=/data} starts a filer in /tmp.
+     * Returns the error message for unexpected positional arguments. Kelp rejects them, whereas SeaweedFS silently
+     * ignores them and all subsequent flags, so that {@code -filer false -dir=/data} would start a filer in /tmp.
      */
     private static String unexpectedArguments(Command command, List<String> arguments) {
         return "weed " + command.name() + " takes only flags, got \"" + String.join(" ", arguments)
@@ -108,7 +108,7 @@ final class Weed {
     private ExitCode usage(List<String> lines, String text) {
         lines.forEach(context.err()::println);
         context.err().print(text);
-        // A command's flags fill several screens, so repeat the error at the end.
+        // The usage text can fill several screens, so repeat the error at the end.
         boolean usagePrinted = !lines.isEmpty() && !text.isEmpty();
         if (usagePrinted) context.err().println("\nweed: " + String.join("; ", lines));
         context.err().flush();

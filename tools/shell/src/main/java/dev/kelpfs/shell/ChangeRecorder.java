@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ChangeRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeRecorder.class);
-    /** Kept short: the command has already finished, so a hung filer must not delay the next one for long. */
+    /** Timeout for recording an event. Kept short so that a hung filer does not delay the next command for long. */
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
     /** Name suffixes of read-only commands. */
     private static final Set<String> READ_ONLY_SUFFIXES = Set.of(
@@ -59,7 +59,7 @@ final class ChangeRecorder {
     /**
      * Creates a recorder.
      *
-     * @param user the operator; empty to record nothing
+     * @param user the operator's user name; if empty, nothing is recorded
      * @param address this host's address
      */
     ChangeRecorder(ShellSession session, String user, String address) {

@@ -126,12 +126,13 @@ final class CommandRunner {
             return Outcome.DONE;
         } catch (CommandException | ServerCallException | IOException failed) {
             LOG.debug("{}", text, failed);
-            // The command may have made partial changes. After a server failure, do not also try to reach a filer.
+            // Record the failure, since the command may have made partial changes. Skip this after a server error, when
+            // the filer may be unreachable too.
             if (failed instanceof CommandException)
                 recorder.add(command, flags, ShellLine.words(text), IoErrorText.of(failed));
             return failed(command.name() + ": " + IoErrorText.of(failed));
         } catch (RuntimeException bug) {
-            // Keep going after a bug, because a later command may release the lock.
+            // Keep the shell running after an internal error, so that a later command can still release the lock.
             LOG.error("{}", text, bug);
             return failed(command.name() + ": internal error: " + bug + "; run weed shell -debug for a stack trace");
         } finally {

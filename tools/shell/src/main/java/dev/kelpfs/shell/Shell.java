@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A shell session. Reads lines from a terminal with a prompt, or from a pipe without one. A failed command does not
- * stop later commands, but makes the shell exit with a failure. The admin lock is released on exit.
+ * A shell session. Reads commands from a terminal or a pipe, showing a prompt only on a terminal. A failed command does
+ * not stop later commands, but causes a nonzero exit code. The admin lock is released on exit.
  */
 public final class Shell {
     private final ShellOptions options;
@@ -33,9 +33,9 @@ public final class Shell {
     }
 
     /**
-     * Creates a shell that records changes.
+     * Creates a shell that records changes in the event log.
      *
-     * @param user the user to whom changes are attributed in the event log; empty to record none
+     * @param user the user to whom changes are attributed; if empty, nothing is recorded
      */
     public Shell(ShellOptions options, ShellContext context, RpcChannels channels, String user) {
         this.options = options;

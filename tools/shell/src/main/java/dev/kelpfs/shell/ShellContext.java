@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
  * @param interactive true on a terminal, which enables the prompt and line editing
  * @param historyFile command history from earlier sessions
  * @param progress displays the progress of long-running commands
- * @param random cryptographically strong and thread-safe
+ * @param random a cryptographically strong, thread-safe random generator
  * @param clientName lock holder name shown to other administrators
  */
 public record ShellContext(

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * @param filerGroup filer group name; empty for filers without a group
  * @param timeout how long each command tries to find the leader
  * @param tls TLS settings for connections to filers and volume servers
- * @param notifications loads {@code notification.toml} for the command that needs it
+ * @param notifications loads {@code notification.toml} on demand
  */
 public record ShellOptions(
         List<ServerAddress> masters,

@@ -12,7 +12,10 @@ import java.util.stream.Collectors;
 final class ShortFlags {
     private ShortFlags() {}
 
-    /** Splits combined flags. Words that are themselves flags, and words after the last flag, are left unchanged. */
+    /**
+     * Splits combined flags such as {@code -rf} into {@code -r -f}. Known multi-letter flags and positional arguments
+     * are left unchanged.
+     */
     static List<String> expand(List<String> arguments, FlagTable flags) {
         Set<String> known = flags.flags().stream().map(Flag::name).collect(Collectors.toSet());
         Set<String> switches = flags.flags().stream()

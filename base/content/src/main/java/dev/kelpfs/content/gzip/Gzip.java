@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** Compresses files, and decides which types are compressed and which clients accept gzip. */
+/**
+ * Gzip utilities: compresses files, and determines which media types are compressible and whether a client accepts
+ * gzip.
+ */
 public final class Gzip {
     /** Number of bytes that {@link #hasMagic} needs. */
     public static final int MAGIC_BYTES = 2;
@@ -23,7 +26,7 @@ public final class Gzip {
     private static final int COPY_BYTES = 16 << 10;
     private static final int FIRST_MAGIC = 0x1f;
     private static final int SECOND_MAGIC = 0x8b;
-    /** Matches a q-value of 0, which means "not acceptable". SeaweedFS ignores it. */
+    /** Matches a q-value of 0, which means "not acceptable". SeaweedFS ignores q-values. */
     private static final Pattern ZERO_QVALUE =
             Pattern.compile("gzip\\s*;\\s*q=0(\\.0*)?\\s*(,|$)", Pattern.CASE_INSENSITIVE);
 

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Decompresses gzip data for clients that do not accept it. The data is inflated twice: once to determine its length
+ * Decompresses gzip data for clients that do not accept gzip. The data is inflated twice: once to determine its length
  * and detect corruption before the first byte is sent, and again to send it. Memory use is small regardless of the
  * length.
  */

@@ -48,7 +48,7 @@ public final class SmallGzip {
     public static Optional<ByteBuffer> compress(List<ByteBuffer> data) {
         int bytes = 0;
         for (ByteBuffer part : data) bytes += part.remaining();
-        // Output larger than the input would be discarded anyway.
+        // Cap the output at the input size, since a larger result would be discarded anyway.
         ByteBuffer compressed =
                 ByteBuffer.allocate(HEADER_BYTES + TRAILER_BYTES + bytes).order(ByteOrder.LITTLE_ENDIAN);
         compressed
@@ -58,7 +58,7 @@ public final class SmallGzip {
                 .position(HEADER_BYTES);
         CRC32 sum = new CRC32();
         Deflater pooled = DEFLATERS.poll();
-        // Higher levels take up to three times as long and save only a few percent.
+        // Higher compression levels take up to three times as long and save only a few percent.
         Deflater deflater = pooled != null ? pooled : new Deflater(Deflater.BEST_SPEED, true);
         try {
             for (ByteBuffer part : data) {
@@ -102,7 +102,7 @@ public final class SmallGzip {
         if (!isSupported) return Optional.empty();
         int plainBytes = compressed.getIntLE(start + bytes - Integer.BYTES);
         if (plainBytes < 0 || plainBytes > MAX_PLAIN_BYTES) return Optional.empty();
-        // One spare byte lets a single call detect the end of the stream.
+        // Allocate one spare byte so that a single inflate call can detect the end of the stream.
         ByteBuf plain = buffers.directBuffer(plainBytes + 1);
         boolean isComplete = false;
         try {
@@ -116,7 +116,7 @@ public final class SmallGzip {
         }
     }
 
-    /** Inflates into the target and returns whether exactly the trailer remains. */
+    /** Inflates into the target buffer and returns whether the stream ended with only the gzip trailer left unread. */
     private static boolean inflate(ByteBuffer compressed, ByteBuffer target) {
         Inflater pooled = INFLATERS.poll();
         Inflater inflater = pooled != null ? pooled : new Inflater(true);

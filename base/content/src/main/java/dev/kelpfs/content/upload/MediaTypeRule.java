@@ -2,14 +2,15 @@ package dev.kelpfs.content.upload;
 
 /** Selects the media type that is stored with an uploaded file. */
 public enum MediaTypeRule {
-    /** The type sent by the client, falling back to the file extension. */
+    /** Stores the type sent by the client, or guesses it from the file extension if none was sent. */
     GUESSED,
 
-    /** Exactly the type in the request; used when another server replicates a stored file. */
+    /** Stores exactly the type in the request. Used when another server replicates a stored file. */
     AS_SENT,
 
     /**
-     * No type for a form, whose type describes the manifest rather than the file. The type of a raw body is used as is.
+     * For chunk manifests. Stores no type for a multipart upload, because the part's type describes the manifest rather
+     * than the file. The type of a raw body is stored as is.
      */
     OF_MANIFEST
 }

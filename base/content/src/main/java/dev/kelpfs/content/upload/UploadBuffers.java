@@ -13,8 +13,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Holds the data of one large upload in pooled buffers. Reserves {@link UploadMemory} before filling them: up front if
- * the length is known, otherwise incrementally. Closing releases the buffers and the reservation. Not thread-safe.
+ * Holds the data of one large upload in pooled buffers. {@link UploadMemory} is reserved before the buffers are filled:
+ * up front if the length is known, otherwise incrementally. Closing releases the buffers and the reservation. Not
+ * thread-safe.
  */
 public final class UploadBuffers implements AutoCloseable {
     private static final int PIECE_BYTES = 256 << 10;

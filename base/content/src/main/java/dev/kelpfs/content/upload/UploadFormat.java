@@ -55,7 +55,10 @@ public sealed interface UploadFormat {
         }
     }
 
-    /** Returns whether the type has no parameters, which is true of nearly all uploads. */
+    /**
+     * Fast path: returns whether the content type is a plain, non-form {@code type/subtype} without parameters, as in
+     * nearly all uploads.
+     */
     private static boolean isBare(String contentType) {
         int slash = -1;
         for (int i = 0; i < contentType.length(); i++) {

@@ -19,7 +19,7 @@ import java.util.Locale;
  * @param expectedMd5 expected base64 MD5 of the uncompressed data, or empty if none
  */
 public record UploadHead(String name, String mime, String encoding, String expectedMd5) {
-    /** The encoding that servers decode for clients that do not accept it. */
+    /** The gzip content encoding, which servers decompress for clients that do not accept it. */
     public static final String GZIP = "gzip";
 
     private static final String OCTET_STREAM = "application/octet-stream";
@@ -61,7 +61,8 @@ public record UploadHead(String name, String mime, String encoding, String expec
                 .filter(text -> !text.isEmpty())
                 .or(part::contentMd5)
                 .orElse("");
-        // The form was parsed without decoding, so the request's encoding header also applies to the file.
+        // The form was parsed without being decompressed, so the request's Content-Encoding header also applies to the
+        // file.
         String encoding = part.contentEncoding()
                 .or(() -> request.header(HttpHeaderNames.CONTENT_ENCODING))
                 .orElse("");

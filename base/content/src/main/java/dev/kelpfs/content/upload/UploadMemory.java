@@ -21,7 +21,9 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class UploadMemory {
     /** Grace period before a slow upload can lose its reservation. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** After the grace period, a contended upload must be on pace to fill its reservation within this time. */
+    /**
+     * Under contention and after the grace period, an upload must be on pace to fill its reservation within this time.
+     */
     private static final long FILL_NANOS = TimeUnit.SECONDS.toNanos(120);
     /** Time within which a rejected client is expected to retry. */
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -30,7 +32,7 @@ public final class UploadMemory {
     private final Ticker ticker;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** This field and the next two are guarded by {@code lock}. */
+    /** Uploads waiting for memory, in arrival order. */
     @GuardedBy("lock")
     private final List<Waiter> waiters = new ArrayList<>();
 
@@ -86,7 +88,7 @@ public final class UploadMemory {
                 if (waiter.granted) free(client, waiter.bytes);
                 throw interrupted;
             } finally {
-                // The next waiter may fit even though this one did not.
+                // This waiter timed out or was interrupted; the next waiter's request may be small enough to grant.
                 if (waiters.remove(waiter)) grant();
             }
         } finally {
@@ -149,7 +151,7 @@ public final class UploadMemory {
         grant();
     }
 
-    /** Grants free memory to waiting uploads. Small requests do not overtake large ones. */
+    /** Grants free memory to waiting uploads. Small requests never jump ahead of large ones in the queue. */
     @GuardedBy("lock")
     private void grant() {
         while (!waiters.isEmpty()) {

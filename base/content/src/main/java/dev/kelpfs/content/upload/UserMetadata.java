@@ -24,7 +24,7 @@ public final class UserMetadata {
     /** Case-insensitive prefix of user metadata headers. */
     public static final String PREFIX = "Seaweed-";
 
-    /** Exclusive limit on the JSON size, whose length field is 16 bits wide. */
+    /** Exclusive upper bound on the JSON size in bytes, because the on-disk length field is 16 bits wide. */
     static final int MAX_BYTES = 65_536;
 
     private UserMetadata() {}
@@ -104,7 +104,7 @@ public final class UserMetadata {
         }
     }
 
-    /** Lazy holder, because most servers never see a file with metadata. */
+    /** Lazy holder for the JSON factory, because most servers never see a file with user metadata. */
     private static final class Json {
         static final JsonFactory FACTORY = new JsonFactory();
     }

@@ -21,7 +21,7 @@ public final class Configuration {
     private static final List<String> TRUE = List.of("1", "t", "T", "true", "TRUE", "True");
     private static final List<String> FALSE = List.of("0", "f", "F", "false", "FALSE", "False");
 
-    /** A setting from a file: its values (a single one unless it is an array) and the file and line that define it. */
+    /** A setting from a file: its value (or values, for an array) and the file and line that define it. */
     record Setting(List<String> values, String where) {
         Setting {
             values = List.copyOf(values);

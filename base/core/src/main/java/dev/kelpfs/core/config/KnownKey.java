@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
  * @param components the servers and tools that use it, such as {@code master}; empty for all
  */
 public record KnownKey(String pattern, Status status, Set<String> components) {
-    /** How a value is used. */
+    /** Describes how Kelp treats a key that is set. */
     public enum Status {
-        /** The value is used. */
+        /** The key is supported and takes effect. */
         READ,
-        /** The value is safely ignored, because the feature is not supported yet. */
+        /** The key belongs to a feature that is not supported yet, and is safe to ignore. */
         IGNORED,
         /** The key enables a security feature that is not supported yet, so affected servers fail to start. */
         REFUSED
@@ -46,17 +46,23 @@ public record KnownKey(String pattern, Status status, Set<String> components) {
         return components.isEmpty() || components.stream().anyMatch(running::contains);
     }
 
-    /** Declares supported keys in a section. */
+    /** Declares the supported keys of a section. */
     public static List<KnownKey> read(String section, String... keys) {
         return keys(Status.READ, Set.of(), section, keys);
     }
 
-    /** Declares keys in a section for unsupported features; a server logs them and starts anyway. */
+    /**
+     * Declares keys of a section that belong to unsupported features. If one is set, the server logs it and starts
+     * anyway.
+     */
     public static List<KnownKey> ignored(Set<String> components, String section, String... keys) {
         return keys(Status.IGNORED, components, section, keys);
     }
 
-    /** Declares keys in a section for unsupported security features; a server fails to start if they are set. */
+    /**
+     * Declares keys of a section that belong to unsupported security features. If one is set, the server fails to
+     * start.
+     */
     public static List<KnownKey> rejected(Set<String> components, String section, String... keys) {
         return keys(Status.REFUSED, components, section, keys);
     }

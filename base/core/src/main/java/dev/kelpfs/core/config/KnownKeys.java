@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * All keys allowed in configuration files, across all processes, including keys for features that are not supported
- * yet. Any other key is reported as a mistake. Immutable.
+ * Registry of all keys allowed in configuration files, across all processes, including keys for features that are not
+ * supported yet. Any other key triggers a warning. Immutable.
  */
 public final class KnownKeys {
     private final List<KnownKey> keys;

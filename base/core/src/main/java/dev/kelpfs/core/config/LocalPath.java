@@ -7,8 +7,8 @@ public final class LocalPath {
     private LocalPath() {}
 
     /**
-     * Returns the path with a leading {@code ~} expanded to the user's home directory. Shells only expand it at the
-     * start of an argument, not after a flag's {@code =}, and never in configuration files.
+     * Returns the path with a leading {@code ~} expanded to the user's home directory. Shells expand a tilde only at
+     * the start of an argument, so paths in {@code -flag=~/dir} or in configuration files arrive unexpanded.
      */
     public static Path of(String text) {
         boolean isInHome = text.equals("~") || text.startsWith("~/");

@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param key the key, spelled as in the documentation
  * @param origin the file and line, or the environment variable
- * @param protects true for a security feature, in which case the process must not start without it
+ * @param securityCritical true for a security feature, in which case the process must refuse to start
  */
 public record UnsupportedSetting(String key, String origin, boolean protects) {
     /**

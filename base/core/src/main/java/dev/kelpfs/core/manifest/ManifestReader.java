@@ -16,9 +16,9 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.exc.JacksonIOException;
 import tools.jackson.core.json.JsonFactory;
 
-/** Streaming parser for chunk manifests. Member names are case-insensitive, and unknown members are skipped. */
+/** Streaming parser for chunk manifests. JSON field names are case-insensitive, and unknown fields are skipped. */
 public final class ManifestReader {
-    /** Maximum manifest size. */
+    /** Maximum manifest size in bytes. */
     public static final int MAX_BYTES = 16 << 20;
 
     /** Maximum number of chunks per manifest; larger files need nested manifests. */
@@ -27,7 +27,10 @@ public final class ManifestReader {
     /** Memory footprint of one chunk, excluding its id string. */
     private static final int CHUNK_BYTES = 96;
 
-    /** Maximum string length. Longer strings cannot be names or ids, and the parser would buffer them in memory. */
+    /**
+     * Maximum length of a JSON string. No valid name or file id is longer, and the parser buffers each string in
+     * memory.
+     */
     private static final int MAX_TEXT = 64 << 10;
 
     private static final JsonFactory JSON = JsonFactory.builder()
@@ -54,7 +57,7 @@ public final class ManifestReader {
         }
     }
 
-    /** Rejects an oversized manifest without reading all of it. */
+    /** A size-limited stream that rejects an oversized manifest without reading all of it. */
     private static final class BoundedStream extends FilterInputStream {
         private int bytes;
 

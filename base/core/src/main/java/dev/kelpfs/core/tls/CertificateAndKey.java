@@ -14,7 +14,7 @@ record CertificateAndKey(List<X509Certificate> chain, PrivateKey key) {
         chain = List.copyOf(chain);
     }
 
-    /** Returns the key type as TLS names it. */
+    /** Returns the key algorithm name that TLS uses, such as {@code RSA} or {@code EC}. */
     String keyType() {
         return chain.get(0).getPublicKey().getAlgorithm();
     }

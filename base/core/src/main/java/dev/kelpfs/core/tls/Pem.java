@@ -80,8 +80,8 @@ final class Pem {
     }
 
     /**
-     * Converts a key to PKCS #8: a version, the algorithm (copied from the start of the encoded public key), and the
-     * key.
+     * Wraps a raw key in a PKCS #8 structure: the version, the algorithm identifier (copied from the encoded public
+     * key), and the key bytes.
      */
     private static byte[] pkcs8(byte[] key, PublicKey publicKey) {
         byte[] encoded = publicKey.getEncoded();
@@ -109,7 +109,7 @@ final class Pem {
         return out.toByteArray();
     }
 
-    /** Returns the index of the content of the DER element at {@code at}. */
+    /** Returns the offset at which the content begins for the DER element that starts at {@code at}. */
     private static int contentAt(byte[] der, int at) {
         int first = der[at + 1] & 0xff;
         return at + 2 + (first < LONG_FORM ? 0 : first - LONG_FORM);

@@ -10,8 +10,9 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key manager that presents a single certificate, replaceable at any time. A handshake first chooses an alias and
- * only later fetches the certificate and key, so the previous certificate is retained as well. Thread-safe.
+ * A key manager that presents a single certificate, which can be replaced at any time. The previous certificate is
+ * retained too, because a handshake in progress may have chosen its alias but not yet fetched the certificate and key.
+ * Thread-safe.
  */
 final class ReloadableCertificate extends X509ExtendedKeyManager {
     /**
@@ -44,7 +45,10 @@ final class ReloadableCertificate extends X509ExtendedKeyManager {
         return now.identity.keyType().equals(keyType) ? Long.toString(now.number) : null;
     }
 
-    /** Returns the alias even if the peer does not list our CA, leaving it to the peer to report the error. */
+    /**
+     * Returns the certificate's alias if its key type is acceptable. The peer's list of trusted CAs is ignored, so that
+     * the peer reports any mismatch.
+     */
     private @Nullable String name(String @Nullable [] keyTypes) {
         for (String type : keyTypes == null ? new String[0] : keyTypes) {
             String name = name(type);

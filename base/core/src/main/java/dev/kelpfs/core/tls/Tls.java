@@ -26,9 +26,8 @@ public final class Tls {
     /**
      * The files from which an endpoint's settings are loaded.
      *
-     * @param certificate the certificate file; present if and only if {@code key} is
-     * @param authorities the CA file; if empty, the JVM's default trust store is used, provided the peer is verified at
-     *     all
+     * @param certificate the certificate file; present if and only if {@code key} is present
+     * @param authorities the CA file; if empty, any peer verification uses the JVM's default trust store
      */
     record Origin(
             Optional<ConfiguredFile> certificate, Optional<ConfiguredFile> key, Optional<ConfiguredFile> authorities) {}
@@ -116,9 +115,9 @@ public final class Tls {
     }
 
     /**
-     * Reloads the files.
+     * Reloads the certificate, key and CA files.
      *
-     * @throws ConfigurationException if one is unusable, in which case nothing is changed
+     * @throws ConfigurationException if any file is unusable, in which case nothing is changed
      */
     void refresh() throws ConfigurationException {
         Optional<CertificateAndKey> fresh = identity(origin, files);

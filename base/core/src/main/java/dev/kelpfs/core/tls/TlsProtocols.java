@@ -13,8 +13,8 @@ import javax.net.ssl.SSLContext;
 /**
  * The protocol versions and cipher suites that may be negotiated.
  *
- * <p>Source: docs/protocol/configuration.md, HTTPS. Versions before 1.2 are insecure and disabled in Java: as a minimum
- * they are treated as 1.2, and as a maximum they are rejected.
+ * <p>Source: docs/protocol/configuration.md, HTTPS. Versions before 1.2 are insecure and disabled in Java, so a lower
+ * minimum version is raised to 1.2 and a lower maximum version is rejected.
  *
  * @param protocols JSSE protocol names, oldest first
  * @param cipherSuites in order of preference; empty for the JVM defaults
@@ -74,7 +74,7 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
                     + " TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256");
         }
         Set<String> suites = new LinkedHashSet<>(configured);
-        // As in SeaweedFS, the list only applies to older versions and does not disable the TLS 1.3 suites.
+        // As in SeaweedFS, the configured list only applies to TLS 1.2 and does not disable the TLS 1.3 suites.
         if (newest && suites.stream().noneMatch(TlsProtocols::isTls13Suite))
             supportedSuites.stream().filter(TlsProtocols::isTls13Suite).forEach(suites::add);
         return List.copyOf(suites);

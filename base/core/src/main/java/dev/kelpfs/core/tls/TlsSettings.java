@@ -26,7 +26,7 @@ public final class TlsSettings {
                     KnownKey.read("grpc", "ca", "allowed_wildcard_domain"),
                     KnownKey.read("grpc.client", "cert", "key"),
                     KnownKey.read("https.client", "enabled", "cert", "key", "ca", "insecure_skip_verify"),
-                    // The console, which uses the tools' client certificate for outgoing calls.
+                    // HTTPS for the admin console. Its outgoing calls use the grpc.client certificate.
                     KnownKey.read("https.admin", "cert", "key", "ca"),
                     KnownKey.read("tls", "min_version", "max_version", "cipher_suites"))
             .flatMap(List::stream)
@@ -76,8 +76,8 @@ public final class TlsSettings {
     }
 
     /**
-     * Returns the settings for a server that only makes outgoing calls, using the tools' client certificate for gRPC.
-     * Throws like {@link #server}.
+     * Returns the settings for a server that only makes outgoing calls, using the {@code grpc.client} certificate for
+     * gRPC. Throws the same exceptions as {@link #server}.
      */
     public ServerTls withoutPorts() throws ConfigurationException {
         return new ServerTls(Optional.empty(), outgoingHttp(), Optional.empty(), outgoingGrpc("client"));
@@ -93,8 +93,8 @@ public final class TlsSettings {
     }
 
     /**
-     * Returns the settings for a tool, from {@code grpc.client}, {@code https.client} and the JWT keys. Throws like
-     * {@link #server}.
+     * Returns the settings for a command-line tool, from {@code grpc.client}, {@code https.client} and the JWT keys.
+     * Throws the same exceptions as {@link #server}.
      */
     public ClientTls client() throws ConfigurationException {
         String key = ClusterKey.textOf(
@@ -138,9 +138,9 @@ public final class TlsSettings {
     }
 
     /**
-     * Reloads all certificates, keys and CAs.
+     * Reloads all certificates, keys and CAs. An endpoint with a broken file keeps its previous settings.
      *
-     * @return the errors, one line each; settings with a broken file keep their previous values
+     * @return one message per error
      */
     public synchronized List<String> refresh() {
         List<String> problems = new ArrayList<>();
@@ -154,7 +154,7 @@ public final class TlsSettings {
         return problems.stream().distinct().toList();
     }
 
-    /** Returns whether there is anything to refresh. */
+    /** Returns whether any TLS endpoint has been created and therefore needs refreshing. */
     public synchronized boolean isUsed() {
         return !created.isEmpty();
     }
@@ -215,8 +215,8 @@ public final class TlsSettings {
     }
 
     /**
-     * Configuring a CA signals that gRPC should be encrypted, so a process without a certificate must not fall back to
-     * plaintext.
+     * Rejects a {@code grpc.ca} setting without a certificate. A configured CA signals that gRPC should be encrypted,
+     * so the process must not fall back to plaintext.
      */
     private void requireNoAuthority(String section) throws ConfigurationException {
         if (file("grpc.ca").isEmpty()) return;

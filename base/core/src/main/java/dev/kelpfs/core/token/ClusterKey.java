@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The shared key that authenticates gRPC calls within a cluster: each call carries a JWT with the audience
- * {@code grpc}. The key can be rotated while in use. For a few minutes afterwards, tokens for the old key are still
- * accepted and sent, which allows a rolling reload of the servers. Thread-safe.
+ * {@code grpc}. The key can be rotated while in use. For a few minutes after a rotation, tokens signed with the old key
+ * are still sent and accepted, which allows a rolling reload of the servers. Thread-safe.
  *
  * <p>Source: docs/protocol/configuration.md, gRPC tokens.
  */
@@ -62,8 +62,8 @@ public final class ClusterKey {
     }
 
     /**
-     * Returns the key that processes with the same {@code security.toml} agree on: the first JWT key that is set, or
-     * the empty string.
+     * Selects the cluster key from the JWT keys in {@code security.toml}. Returns the first non-empty argument, or the
+     * empty string, so that all processes with the same file choose the same key.
      */
     public static String textOf(String volumeWrites, String filerWrites, String volumeReads, String filerReads) {
         return Stream.of(volumeWrites, filerWrites, volumeReads, filerReads)
@@ -103,7 +103,10 @@ public final class ClusterKey {
         return token;
     }
 
-    /** Returns true if there is no key, or if the token is signed for gRPC calls and is currently valid. */
+    /**
+     * Returns whether a call with this token is allowed: either no key is set, or the token has the {@code grpc}
+     * audience and is currently valid.
+     */
     public boolean admits(String token) {
         Keys current = keys;
         if (!current.now.isSet()) return true;

@@ -15,7 +15,10 @@ import tools.jackson.core.json.JsonFactory;
 public final class TokenClaims {
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** Each value is a {@code String}, a {@code Double}, a {@code List} of an array's strings, or {@link #OTHER}. */
+    /**
+     * Claim values by name. Each value is a {@code String}, a {@code Double}, a {@code List} of strings, or
+     * {@link #OTHER}.
+     */
     private final Map<String, Object> values;
 
     /** Placeholder for booleans and objects, which Kelp's claims never use. */
@@ -69,7 +72,7 @@ public final class TokenClaims {
         return values.get(name) instanceof String ? (String) values.get(name) : "";
     }
 
-    /** Returns a numeric claim, or {@code otherwise} if it is absent. */
+    /** Returns a numeric claim, or {@code defaultValue} if it is absent. */
     public double number(String name, double otherwise) {
         return values.get(name) instanceof Double ? (Double) values.get(name) : otherwise;
     }

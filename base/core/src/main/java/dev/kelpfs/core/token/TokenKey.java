@@ -77,7 +77,7 @@ public final class TokenKey {
     }
 
     /**
-     * Returns a token for the ids of one assignment, or the empty string if there is no key.
+     * Returns a token that covers all file ids of one assign request, or the empty string if there is no key.
      *
      * @param count the number of ids, including {@code fileId}
      */
@@ -86,11 +86,12 @@ public final class TokenKey {
     }
 
     /**
-     * Returns a token for a file id as it appears in a URL, or the empty string if there is no key or the text is not a
-     * file id. Servers compare the id verbatim. For {@code fid_N}, the token covers all ids up to that one, because it
-     * can only name the first.
+     * Returns a token for a file id exactly as it appears in a URL, since servers compare the id verbatim. For
+     * {@code fid_N}, the token covers every id from {@code fid} to {@code fid_N}, because the claim holds only the base
+     * id.
      *
-     * @param written volume, comma, key and cookie, optionally followed by {@code _N} and an extension
+     * @param fileIdText volume, comma, key and cookie, optionally followed by {@code _N} and an extension
+     * @return the empty string if there is no key or the text is not a file id
      */
     public String signVerbatim(String written) {
         if (!isSet() || written.isEmpty()) return "";
@@ -135,17 +136,18 @@ public final class TokenKey {
     }
 
     /**
-     * Returns true if there is no key, or if the token is signed with it, is currently valid, and names exactly this
-     * file.
+     * Returns whether access to a file is allowed: either no key is set, or the token is correctly signed, currently
+     * valid, and issued for exactly this file id.
      */
     public boolean admits(String token, String fileId) {
         return admits(token, fileId, 0);
     }
 
     /**
-     * Like {@link #admits(String, String)}, but for one id of a batch assignment.
+     * Like {@link #accepts(String, String)}, but for one id of a batch assignment. A token without a {@code count}
+     * claim accepts any delta.
      *
-     * @param delta the id's {@code _delta} suffix, or 0 if none. A token without a count accepts any delta
+     * @param delta the id's {@code _delta} suffix, or 0 if none
      */
     public boolean admits(String token, String fileId, long delta) {
         return !isSet()

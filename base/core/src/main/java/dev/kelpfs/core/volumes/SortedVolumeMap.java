@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A map from volume ids to objects, sorted by unsigned id. Uses 8 to 12 bytes per entry, excluding the value. Each
- * insertion or removal shifts all larger ids, so it suits the volumes of one server but not a whole cluster. Not
- * thread-safe.
+ * An array-backed map from volume ids to objects, sorted by unsigned id. Uses 8 to 12 bytes per entry, excluding the
+ * value. Insertion and removal take linear time, so it is suitable for the volumes of one server but not of a whole
+ * cluster. Not thread-safe.
  *
  * @param <T> the value type
  */
@@ -83,7 +83,7 @@ public final class SortedVolumeMap<T> {
     private int find(int id) {
         int low = 0;
         int high = size - 1;
-        // Most ids are added in ascending order.
+        // Fast path: most ids are added in ascending order.
         if (size > 0 && Integer.compareUnsigned(ids[high], id) < 0) return -size - 1;
         while (low <= high) {
             int middle = (low + high) >>> 1;

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class VolumeMap<T> {
     private static final int MIN_CAPACITY = 8;
-    /** Hash multiplier that scatters nearby ids. It is odd, so ids get distinct slots as long as there are enough. */
+    /**
+     * Fibonacci hashing multiplier, which scatters consecutive ids. It is odd, so the multiplication maps distinct ids
+     * to distinct hashes.
+     */
     private static final int SPREAD = 0x9E3779B9;
 
     /** Parallel arrays of ids and values. A slot with a null value is free. */
@@ -54,7 +57,8 @@ public final class VolumeMap<T> {
         if (values[free] == null) return;
         size--;
         int mask = ids.length - 1;
-        // Shift back later entries that the new gap would make unreachable.
+        // Backward-shift deletion: move up later entries of the probe sequence that the freed slot would make
+        // unreachable.
         for (int next = free + 1 & mask; values[next] != null; next = next + 1 & mask) {
             int home = start(ids[next]);
             if ((next - home & mask) < (next - free & mask)) continue;

@@ -10,13 +10,13 @@ public sealed interface Fault {
     record None() implements Fault {}
 
     /**
-     * The call throws; a write first writes {@code doneBytes} bytes.
+     * The call throws an exception. A write call writes {@code doneBytes} bytes before failing.
      *
-     * @param failure the exception to throw, unwrapped
+     * @param failure the exception, which is thrown as is
      */
     record Fail(IOException failure, int doneBytes) implements Fault {}
 
-    /** The process crashes during the call; a write first writes {@code doneBytes} bytes. */
+    /** The process crashes during the call. A write call writes {@code doneBytes} bytes before the crash. */
     record Crash(int doneBytes) implements Fault {}
 
     /** A sync reports success but makes nothing durable. */

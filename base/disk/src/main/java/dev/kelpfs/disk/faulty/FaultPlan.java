@@ -7,7 +7,10 @@ public interface FaultPlan {
 
     Fault decide(DiskCall call);
 
-    /** Returns a plan that crashes the process during the given call; a write first writes {@code doneBytes} bytes. */
+    /**
+     * Returns a plan that crashes the process during the call with the given number. A write call writes
+     * {@code doneBytes} bytes before the crash.
+     */
     static FaultPlan crashAt(int number, int doneBytes) {
         return call -> call.number() == number ? new Fault.Crash(doneBytes) : Fault.NONE;
     }

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An in-memory disk that injects faults from a {@link FaultPlan} and tracks what has been synced. The initial content
- * is durable, and so are directories as soon as they are created. A file's directory entry becomes durable when the
- * directory is synced, and its content when the file is synced. Changes covered by a failed sync stay in doubt
+ * is durable, and directories are durable as soon as they are created. A file's directory entry becomes durable when
+ * the directory is synced, and its content when the file is synced. Changes covered by a failed sync stay in doubt
  * permanently: the kernel marks their pages clean, so no later sync makes them durable.
  */
 public final class FaultyDisk implements Disk {
@@ -93,7 +93,7 @@ public final class FaultyDisk implements Disk {
 
     /**
      * Like {@link #afterProcessDeath()}, but as if the interrupted write had written the given number of bytes. Valid
-     * only if the process crashed before that write wrote anything.
+     * only if the process crashed at the very start of a write.
      *
      * @param doneBytes from 0 to the length of the write
      */
@@ -117,7 +117,7 @@ public final class FaultyDisk implements Disk {
         Set<Path> directories = new HashSet<>(live.directories());
         Map<Path, byte[]> contents = new TreeMap<>();
         for (Path path : left.keySet())
-            directories.add(path.getParent()); // if a file's deletion is lost, its directory's deletion is lost too
+            directories.add(path.getParent()); // a surviving file needs its parent directory
         // Sort by name so that the same choices produce the same disk.
         new TreeMap<>(left).forEach((path, file) -> contents.put(path, content.apply(file)));
         try {
@@ -188,7 +188,8 @@ public final class FaultyDisk implements Disk {
         Fault fault = inject(DiskCall.Kind.SYNC_DIRECTORY, directory, 0);
         live.syncDirectory(directory);
         if (fault instanceof Fault.Lie) return;
-        // Earlier changes to the same paths become durable too; otherwise replaying them would undo this one.
+        // Earlier changes to the same paths become durable too; otherwise replaying them later would undo the synced
+        // change.
         Path parent = clean(directory);
         Set<Path> covered = new HashSet<>();
         Set<NameChange> durable = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -273,7 +274,7 @@ public final class FaultyDisk implements Disk {
         void write(int bytes) throws IOException;
     }
 
-    /** Records the write during which the process crashed, before any bytes were written. */
+    /** Records the write that a crash interrupted before it wrote any bytes. */
     synchronized void recordCrash(FileHistory file, long offset, byte[] bytes) {
         torn = new TornWrite(file, offset, bytes);
     }
@@ -309,7 +310,7 @@ public final class FaultyDisk implements Disk {
         switch (change) {
             case NameChange.Linked(Path path, FileHistory file) -> to.put(path, file);
             case NameChange.Renamed(var _, Path target, FileHistory file) -> {
-                // A file has only one name, even if an earlier rename was lost.
+                // Remove any other path of this file, which can remain if an earlier rename was lost.
                 to.values().removeIf(file::equals);
                 to.put(target, file);
             }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 
-/** The durable content of one file and the changes made since. Guarded by the owning disk's lock. */
+/** The durable content of one file, plus the changes made on top of it. Guarded by the owning disk's lock. */
 final class FileHistory {
     /** Writeback granularity; pages may reach the device in any order. */
     private static final int PAGE_BYTES = 4096;
@@ -18,11 +18,13 @@ final class FileHistory {
 
     /** The durability state of a change. */
     private enum State {
-        /** The next sync makes it durable. */
+        /** Not yet synced; the next successful sync makes the change durable. */
         PENDING,
-        /** Covered by a failed sync. The kernel has marked it clean, so no later sync makes it durable. */
+        /**
+         * Covered by a failed sync. The kernel has marked the pages clean, so no later sync makes the change durable.
+         */
         IN_DOUBT,
-        /** Durable, but listed separately because an earlier change is not. */
+        /** Synced, but not yet merged into the durable content because an earlier change is in doubt. */
         DURABLE
     }
 
@@ -104,7 +106,7 @@ final class FileHistory {
         return (int) ((write.offset() % PAGE_BYTES + write.bytes().length + PAGE_BYTES - 1) / PAGE_BYTES);
     }
 
-    // Pages are written back in any order, independently of the length.
+    // The kernel writes pages back in any order, and persists the file length independently of them.
     private static byte[] withSomePages(byte[] content, Change.Write write, int pages, PowerLossChoices losses) {
         BitSet kept = losses.pages(pages);
         byte[] result = content;

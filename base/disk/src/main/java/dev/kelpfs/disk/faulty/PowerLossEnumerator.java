@@ -5,16 +5,16 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Enumerates every sequence of choices like an odometer, one power loss at a time. Simulate the power loss, check the
- * surviving files, and repeat while {@link #next()} returns true. Writes are torn either at three points (after the
- * first byte, in the middle, before the last byte) or after every byte. For writes of up to four pages, every subset of
- * pages survives once. For longer writes, the cases are: only the first, a middle or the last page; all but one of
- * these; and every other page.
+ * Exhaustively enumerates the possible outcomes of a power loss, one sequence of choices at a time. Simulate the power
+ * loss, check the surviving files, and repeat while {@link #next()} returns true. Writes are torn either at three
+ * points (after the first byte, in the middle, before the last byte) or after every byte. For writes of up to four
+ * pages, every subset of surviving pages is tried. For longer writes, the cases are: only the first, middle or last
+ * page survives; only one of those pages is lost; and alternate pages survive.
  */
 public final class PowerLossEnumerator implements PowerLossChoices {
     private static final int MAX_PAGES_FOR_ALL_SUBSETS = 4;
 
-    private final List<int[]> digits = new ArrayList<>(); // value, bound
+    private final List<int[]> digits = new ArrayList<>(); // (value, bound) pairs
     private final boolean atEveryByte;
     private int position;
 
@@ -69,7 +69,7 @@ public final class PowerLossEnumerator implements PowerLossChoices {
         return pages;
     }
 
-    /** Advances to the next sequence, or returns false if there is none. */
+    /** Advances to the next sequence of choices. Returns false once all sequences have been tried. */
     public boolean next() {
         while (digits.size() > position) digits.removeLast();
         position = 0;

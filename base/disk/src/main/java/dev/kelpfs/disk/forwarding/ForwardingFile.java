@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A file that forwards calls to a delegate; subclasses override individual methods. {@link #send} is unsupported, so
- * that all reads pass through this object.
+ * A file that forwards calls to a delegate; subclasses override individual methods. Zero-copy {@link #send} is
+ * disabled, so that subclasses can intercept every read.
  */
 public class ForwardingFile implements DiskFile {
     private final DiskFile delegate;

@@ -41,7 +41,7 @@ final class MemoryContent {
     /**
      * Creates a file with initial content.
      *
-     * @param bytes the content, which is never modified in place; its space is already accounted for
+     * @param bytes the content, which is copied on write; the caller must already have charged its size to the disk
      */
     MemoryContent(Path path, byte[] bytes, MemorySpace space, InstantSource clock) {
         this.path = path;

@@ -24,8 +24,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A file backed by a JDK channel, for platforms without native calls. It uses an asynchronous channel that runs all
- * work on the calling thread, because unlike a regular channel it stays open when a reader is interrupted.
+ * A file backed by a JDK channel, for platforms without native calls. It uses an {@code AsynchronousFileChannel} that
+ * runs all work on the calling thread, because a regular {@code FileChannel} is closed when a thread using it is
+ * interrupted.
  */
 final class ChannelFile implements DiskFile {
     private static final CallerRuns CALLER_RUNS = new CallerRuns();
@@ -79,7 +80,7 @@ final class ChannelFile implements DiskFile {
     public int read(ByteBuffer target, long offset) throws IOException {
         checkOpen();
         if (target.isReadOnly()) throw new ReadOnlyBufferException();
-        return resultOf(channel.read(target, offset), "read at " + offset + " of");
+        return resultOf(channel.read(target, offset), "read at offset " + offset + " of");
     }
 
     @Override
@@ -97,7 +98,7 @@ final class ChannelFile implements DiskFile {
         checkWritable();
         long at = offset;
         for (ByteBuffer source : sources) {
-            while (source.hasRemaining()) at += resultOf(channel.write(source, at), "write at " + at + " of");
+            while (source.hasRemaining()) at += resultOf(channel.write(source, at), "write at offset " + at + " of");
         }
     }
 
@@ -167,7 +168,7 @@ final class ChannelFile implements DiskFile {
         if (offset < 0) throw new IllegalArgumentException("negative offset " + offset);
     }
 
-    // The JDK exposes the cause only through the message text.
+    // The JDK reveals the errno only through the exception message.
     private IOException translate(IOException failed, String operation) {
         if (failed instanceof ClosedChannelException) return failed;
         String text = String.valueOf(failed.getMessage());

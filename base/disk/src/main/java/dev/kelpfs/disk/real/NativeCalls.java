@@ -12,8 +12,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * File system calls on 64-bit Linux. Pointers are passed as raw addresses, and the caller must keep their memory alive.
- * A failed call returns -1 and stores errno in the scratch memory.
+ * Bindings for file system calls on 64-bit Linux. Pointers are passed as raw addresses, so the caller must keep the
+ * referenced memory alive. A failed call returns -1 and stores errno in the {@link ScratchMemory}.
  */
 final class NativeCalls {
     static final int EPERM = 1;
@@ -96,7 +96,10 @@ final class NativeCalls {
         return SENDFILE != null;
     }
 
-    /** Callers check availability first. The JIT compiler inlines this, so the handle remains a constant. */
+    /**
+     * Returns the handle of a function whose availability the caller has already checked. The JIT compiler inlines this
+     * method, so the handle is still treated as a constant.
+     */
     private static MethodHandle linked(@Nullable MethodHandle function) {
         return Objects.requireNonNull(function);
     }
@@ -126,8 +129,8 @@ final class NativeCalls {
     }
 
     /**
-     * Reads only cached data. Fails with EAGAIN if none is cached, and with a different errno if the file system does
-     * not support this.
+     * Reads only data that is in the page cache. Fails with EAGAIN if none is cached, and with a different errno if the
+     * file system does not support {@code RWF_NOWAIT}.
      */
     static long preadNow(ScratchMemory scratch, int fd, long address, long bytes, long offset) {
         scratch.vector(0, address, bytes);
@@ -211,7 +214,7 @@ final class NativeCalls {
         }
     }
 
-    // If available() finds a function missing, the whole disk falls back to channels.
+    // Returns null for a missing function. If a required function is missing, the disk falls back to JDK channels.
     @SuppressWarnings("restricted")
     private static @Nullable MethodHandle link(String name) {
         if (!LINUX) return null;

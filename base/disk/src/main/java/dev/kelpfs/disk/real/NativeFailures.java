@@ -16,7 +16,8 @@ final class NativeFailures {
     /**
      * Returns the exception for an errno.
      *
-     * @param operation the failed operation, phrased to precede the path, such as "read at 17 of"
+     * @param operation the failed operation, which is followed by the path in the message, such as "read at offset 17
+     *     of"
      */
     static IOException of(Path path, String operation, int errno) {
         String name = path.toString();

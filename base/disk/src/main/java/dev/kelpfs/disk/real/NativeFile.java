@@ -35,7 +35,10 @@ final class NativeFile implements DiskFile {
     private final int fd;
     private final boolean writable;
     private final Supplier<NowaitReadSupport> readNowSupport;
-    /** Resolved lazily, because it costs a file system call and most files are read only once. */
+    /**
+     * Whether the file system supports non-blocking reads. Resolved lazily, because the check costs a system call and
+     * most files are read only once.
+     */
     private volatile @Nullable NowaitReadSupport readNow;
 
     /** Number of calls in progress, combined with the {@link #CLOSED} bit. */
@@ -51,7 +54,8 @@ final class NativeFile implements DiskFile {
     /**
      * Opens a file.
      *
-     * @param readNowSupport called at most a few times, on the reading thread
+     * @param readNowSupport looks up whether non-blocking reads are supported; called lazily on a reading thread,
+     *     possibly more than once
      */
     static NativeFile open(Path path, Open mode, Supplier<NowaitReadSupport> readNowSupport) throws IOException {
         int flags = switch (mode) {
@@ -122,7 +126,7 @@ final class NativeFile implements DiskFile {
             while (true) {
                 long got = NativeCalls.pread(scratch, fd, address(direct), bytes, offset);
                 if (got >= 0) return (int) got;
-                retryIfInterrupted(scratch, "read at " + offset + " of");
+                retryIfInterrupted(scratch, "read at offset " + offset + " of");
             }
         } finally {
             Reference.reachabilityFence(direct);
@@ -152,7 +156,7 @@ final class NativeFile implements DiskFile {
             switch (error) {
                 case NativeCalls.EAGAIN, NativeCalls.EINTR -> {}
                 case NativeCalls.EOPNOTSUPP, NativeCalls.ENOSYS -> support.markUnsupported();
-                default -> throw NativeFailures.of(path, "read at " + offset + " of", error);
+                default -> throw NativeFailures.of(path, "read at offset " + offset + " of", error);
             }
             return WOULD_BLOCK;
         } finally {
@@ -184,7 +188,7 @@ final class NativeFile implements DiskFile {
                     case NativeCalls.EINVAL, NativeCalls.ENOSYS, NativeCalls.EOPNOTSUPP -> {
                         return CANNOT_SEND;
                     }
-                    default -> throw NativeFailures.of(path, "send at " + offset + " of", error);
+                    default -> throw NativeFailures.of(path, "send at offset " + offset + " of", error);
                 }
             }
         } finally {
@@ -212,8 +216,8 @@ final class NativeFile implements DiskFile {
         }
     }
 
-    // The kernel cannot read heap buffers, so small writes that include one are copied to the carrier and issued as one
-    // call.
+    // The kernel cannot read heap buffers, so a small write that includes a heap buffer is copied to the staging buffer
+    // and issued as a single system call.
     private static boolean fitsCarrier(ByteBuffer[] sources) {
         long total = 0;
         boolean heap = false;
@@ -251,7 +255,7 @@ final class NativeFile implements DiskFile {
         }
         long written = NativeCalls.pwritev(scratch, fd, ranges, offset);
         if (written < 0) {
-            retryIfInterrupted(scratch, "write at " + offset + " of");
+            retryIfInterrupted(scratch, "write at offset " + offset + " of");
             return 0;
         }
         long left = written;
@@ -271,7 +275,7 @@ final class NativeFile implements DiskFile {
                 direct.position(direct.position() + (int) written);
                 at += written;
             } else {
-                retryIfInterrupted(scratch, "write at " + at + " of");
+                retryIfInterrupted(scratch, "write at offset " + at + " of");
             }
         }
     }
@@ -335,7 +339,7 @@ final class NativeFile implements DiskFile {
     @Override
     public void close() throws IOException {
         if (uses.getAndUpdate(calls -> calls | CLOSED) != 0)
-            return; // already closed, or the last call in progress will close it
+            return; // the last active call closes the descriptor
         ScratchMemory scratch = ScratchMemory.take();
         try {
             releaseDescriptor(scratch);
@@ -384,7 +388,7 @@ final class NativeFile implements DiskFile {
 
     private static void checkArguments(ByteBuffer target, long offset) {
         if (target.isReadOnly())
-            throw new ReadOnlyBufferException(); // the kernel would write to a read-only buffer regardless
+            throw new ReadOnlyBufferException(); // the kernel ignores the read-only flag
         checkOffset(offset);
     }
 

@@ -38,7 +38,10 @@ public final class RealDisk implements Disk {
     private static final int SOCKET = 0xc000;
 
     private final boolean nativeCalls;
-    /** Keyed by device number, so that non-blocking reads are not retried on a file system that rejected them. */
+    /**
+     * Non-blocking read support by device number, so that such reads are not retried on a file system that rejected
+     * them.
+     */
     private final ConcurrentMap<Object, NowaitReadSupport> readNowByDevice = new ConcurrentHashMap<>();
 
     private RealDisk(boolean nativeCalls) {
@@ -169,7 +172,8 @@ public final class RealDisk implements Disk {
     @Override
     public DiskSpace space(Path path) throws IOException {
         if (!Files.exists(path)) throw new NoSuchFileException(path.toString());
-        // Uses java.io.File: java.nio.file.FileStore searches the mount table, which lacks some mounts in containers.
+        // Use java.io.File, because java.nio.file.FileStore searches the mount table, which is incomplete in some
+        // containers.
         File file = path.toFile();
         return new DiskSpace(file.getTotalSpace(), file.getUsableSpace());
     }

@@ -34,7 +34,8 @@ final class RealLock implements DiskLock {
         this.file = file;
     }
 
-    // Synchronized because creating the file also closes it, which must not release another caller's lock.
+    // Synchronized because creating the file opens and closes it, which would release a POSIX lock that another thread
+    // has just acquired.
     static synchronized RealLock acquire(Path path, String owner) throws IOException {
         Object key = keyOf(path);
         String holder = HELD_LOCKS.putIfAbsent(key, owner);
@@ -62,7 +63,7 @@ final class RealLock implements DiskLock {
         try {
             Files.createFile(path, OwnerOnly.attributes(path));
         } catch (FileAlreadyExistsException exists) {
-            // Nothing was opened.
+            // The file already exists, so no descriptor was opened.
         }
         Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
         return key == null ? path.toRealPath() : key;

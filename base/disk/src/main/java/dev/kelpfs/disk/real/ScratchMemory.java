@@ -17,7 +17,7 @@ final class ScratchMemory {
     /** Maximum number of ranges in a gathering write. */
     static final int MAX_RANGES = 64;
 
-    /** Maximum number of heap bytes copied per call. */
+    /** Size of the staging buffer, and thus the maximum number of heap bytes copied per call. */
     static final int CARRIER_BYTES = 64 * 1024;
 
     private static final int RANGE_BYTES = 2 * Long.BYTES;
@@ -72,7 +72,7 @@ final class ScratchMemory {
         return vectorAddress;
     }
 
-    /** Returns the cleared carrier buffer. */
+    /** Returns the direct staging buffer, cleared and ready for use. */
     ByteBuffer carrier() {
         ByteBuffer buffer = carrier;
         if (buffer == null) {

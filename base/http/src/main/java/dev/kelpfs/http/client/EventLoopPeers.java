@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The peers of one event loop. Confined to that loop, except for the constructor and {@link #run}. */
+/**
+ * The connection pools and message connections of one event loop. Confined to that loop, except for the constructor and
+ * {@link #run}.
+ */
 final class EventLoopPeers {
     private static final int IDLE_CHECK_INTERVAL_MILLIS = 250;
 

@@ -56,7 +56,7 @@ final class MessageUpgrade extends ChannelInboundHandlerAdapter {
         }
         boolean last = message instanceof LastHttpContent;
         ReferenceCountUtil.release(message);
-        // A 101 only takes effect once the decoder has read all of it.
+        // Switch protocols only after the decoder has consumed the entire 101 response.
         if (ended || (accepted && !last)) return;
         ended = true;
         if (accepted) {

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 
 /**
  * An HTTP client for server-to-server requests, with connection pooling. Each event loop opens at most 64 connections
- * per peer and queues up to 1024 further exchanges; beyond that, requests fail immediately. A request is retried once
- * if the peer had just closed the reused connection, and is otherwise never retried. Thread-safe.
+ * per peer and queues up to 1024 further requests; beyond that, requests fail immediately. A request is retried only if
+ * it was sent on a pooled connection that the peer had just closed, and only once. Thread-safe.
  */
 public final class PeerClient implements AutoCloseable {
     private static final int CLOSE_SECONDS = 2;
@@ -51,8 +51,8 @@ public final class PeerClient implements AutoCloseable {
      * Sends a request and buffers the entire response, up to 64 KiB. When called on an event loop, the exchange stays
      * on that loop.
      *
-     * @param then called once with the outcome, on an event loop; must not block. The request's buffers are no longer
-     *     used after this call
+     * @param callback called once with the outcome, on an event loop; must not block. The request's buffers may be
+     *     released once it is called
      */
     public void send(PeerRequest request, Consumer<PeerOutcome> then) {
         start(new BufferedExchange(request, then));

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PeerConnection extends ChannelInboundHandlerAdapter {
     /**
-     * Maximum body bytes per write. TLS encrypts a whole write at once and holds it in memory until the peer reads it.
+     * Maximum body bytes per write. TLS encrypts each write in full and holds the ciphertext in memory until the peer
+     * reads it.
      */
     private static final int MAX_WRITE_BYTES = 256 << 10;
 
@@ -35,7 +36,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     private final Ticker ticker;
 
     private @Nullable PeerExchange exchange;
-    /** Index of the next request body piece to write, and the position within it. */
+    /** Index of the next request body buffer to write, and the position within that buffer. */
     private int nextPiece;
 
     private int nextByte;
@@ -100,14 +101,14 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
             }
         }
         channel.flush();
-        // No future is needed if the data was written to the socket immediately.
+        // Keep the future only if the write is still pending.
         sent = last != null && !last.isDone() ? last : null;
         pendingBytes = pending();
     }
 
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
-        // Deferred, because this may be called from within a write, and other connections must not be starved.
+        // Defer the write: this callback may fire from within another write, and other connections must not be starved.
         if (channel.isWritable() && hasMore()) channel.eventLoop().execute(this::continueWriting);
         context.fireChannelWritabilityChanged();
     }
@@ -200,7 +201,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext context) {
         PeerExchange running = exchange;
         if (running != null && !responding && exchanges > 1 && running.claimRetry()) {
-            // The peer closed the reused connection before it saw this request.
+            // Stale pooled connection: the peer closed it before seeing this request, so retry on a new connection.
             exchange = null;
             pool.connectionClosed(this);
             pool.startOnNew(running);
@@ -227,7 +228,7 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         boolean reusable = complete && keepAlive && !hasMore() && (sent == null || sent.isDone());
         if (!reusable) {
             exchange = null;
-            // Closing releases the request's buffers, which must happen before the exchange ends.
+            // Close the channel first: that releases the request's buffers, which must happen before the exchange ends.
             channel.close();
             if (complete && done != null) done.end();
             return;

@@ -10,7 +10,7 @@ import io.netty.handler.codec.http.HttpResponse;
  */
 abstract class PeerExchange {
     private final PeerRequest request;
-    /** Set after a first attempt on a connection that turned out to be closed. */
+    /** True once the request has been retried because its pooled connection was stale. */
     private boolean retried;
 
     PeerExchange(PeerRequest request) {
@@ -33,7 +33,7 @@ abstract class PeerExchange {
     abstract void head(HttpResponse head);
 
     /**
-     * Accepts a piece of the response body and takes ownership of it.
+     * Accepts a fragment of the response body and takes ownership of the buffer.
      *
      * @return the reason to abort the exchange, or the empty string to continue
      */

@@ -9,8 +9,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Handles the TLS handshake of a new connection. No other handler is installed at that point, so this one absorbs
- * errors that Netty would otherwise log as unhandled. Confined to one event loop.
+ * Handles the TLS handshake of a new connection. No other handler is installed during the handshake, so this handler
+ * swallows errors that Netty would otherwise log as unhandled. Confined to one event loop.
  */
 final class PeerHandshake extends ChannelInboundHandlerAdapter {
     private static final int TIMEOUT_MILLIS = 5_000;
@@ -52,7 +52,7 @@ final class PeerHandshake extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        // The handshake future reports the same error.
+        // No need to log: the handshake future reports the same error.
         context.close();
     }
 }

@@ -27,7 +27,7 @@ final class PeerMessageChannel extends MessageChannel {
     /**
      * Creates the channel.
      *
-     * @param onClosed called when the connection closes, before the pending callbacks
+     * @param onClosed called when the connection closes, before the pending messages are failed
      */
     PeerMessageChannel(String peer, Ticker ticker, Runnable onClosed) {
         this.peer = peer;
@@ -74,7 +74,7 @@ final class PeerMessageChannel extends MessageChannel {
             if (expired) late.add(waiting);
             return expired;
         });
-        // Later messages may still complete in time, but no new ones are accepted.
+        // Stop accepting new messages, but keep waiting for those that have not timed out yet.
         if (!late.isEmpty()) stalled = true;
         for (PendingMessage waiting : late) {
             waiting.then.failed(

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends messages from one event loop to one peer over a single, lazily opened connection. A peer that does not support
- * messages is probed again after a minute, in case it has been replaced by one that does. Confined to the event loop.
+ * the message protocol is probed again after a minute, in case it has been upgraded or replaced. Confined to the event
+ * loop.
  */
 final class PeerMessages {
     private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
@@ -77,7 +78,7 @@ final class PeerMessages {
         ended(PROBE_INTERVAL);
     }
 
-    /** Called when the peer did not respond. */
+    /** Called when the peer could not be reached or did not respond to the upgrade request. */
     void unreachable() {
         ended(RECONNECT_BACKOFF);
     }

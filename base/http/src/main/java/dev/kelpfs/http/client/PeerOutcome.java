@@ -18,7 +18,8 @@ public sealed interface PeerOutcome {
     }
 
     /**
-     * The peer did not respond. Whether it processed the request is unknown, except after {@link PeerFailure#REFUSED}.
+     * The peer did not respond. It may or may not have processed the request, except that {@link PeerFailure#REFUSED}
+     * guarantees that it did not.
      */
     record Failed(PeerFailure kind, String reason) implements PeerOutcome {}
 }

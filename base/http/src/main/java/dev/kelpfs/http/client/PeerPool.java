@@ -48,7 +48,7 @@ final class PeerPool {
         startOnNew(exchange);
     }
 
-    /** Starts an exchange on a new connection, or on the next one that becomes free. */
+    /** Starts an exchange on a new connection, or on the next existing connection that becomes free. */
     void startOnNew(PeerExchange exchange) {
         if (waiting.size() >= MAX_WAITING) {
             exchange.fail(

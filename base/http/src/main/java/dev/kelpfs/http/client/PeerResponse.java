@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * A response with a streamed body, of which at most one window is buffered. Closing it before the end of the body also
- * closes the connection. Not thread-safe.
+ * A response with a streamed body. At most one flow-control window of the body is buffered. Closing the response before
+ * the end of the body also closes the connection. Not thread-safe.
  */
 public final class PeerResponse implements AutoCloseable {
     /** Returned by {@link #contentLength} for a chunked body. */
@@ -41,7 +41,7 @@ public final class PeerResponse implements AutoCloseable {
         return status;
     }
 
-    /** Returns the headers. Names are case-insensitive, and each char of a value is one byte. */
+    /** Returns the headers. Names are case-insensitive, and values are ISO-8859-1 (one char per byte). */
     public HttpHeaders headers() {
         return headers;
     }
@@ -51,13 +51,16 @@ public final class PeerResponse implements AutoCloseable {
         return contentLength;
     }
 
-    /** Returns the body. Reads throw {@link PeerException} if it is truncated; it is never silently cut short. */
+    /**
+     * Returns the body. If the body is truncated, reads throw {@link PeerException} instead of reporting a normal end
+     * of stream.
+     */
     public BodyReader body() {
         return body;
     }
 
     /**
-     * Creates a response that relays this one to a client as it arrives, and closes it afterwards.
+     * Creates a server response that streams this peer response to a client and then closes it.
      *
      * @param request the client's request; the body is dropped for HEAD
      * @param headerFilter selects the headers to forward, by name

@@ -3,8 +3,8 @@ package dev.kelpfs.http.client;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Receives the response to a message. Exactly one method is called, once, on the event loop that sent the message.
- * Neither may block.
+ * Receives the response to a message. Exactly one of the two methods is called, exactly once, on the event loop that
+ * sent the message. Implementations must not block.
  */
 public interface PeerResponseCallback {
     /**

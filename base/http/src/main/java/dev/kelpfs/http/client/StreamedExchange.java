@@ -15,9 +15,12 @@ final class StreamedExchange extends PeerExchange {
     private final CompletableFuture<PeerResponse> response = new CompletableFuture<>();
     private final BodyQueue queue = new BodyQueue(WINDOW_BYTES, () -> {}, this::resumeReading);
 
-    /** Set before the response future completes, so that it is visible to the reader. */
+    /**
+     * The connection that carries this exchange. Set before the response future completes, so that it is visible to the
+     * reader.
+     */
     private volatile @Nullable PeerConnection connection;
-    /** Confined to the event loop. */
+    /** True while the queue is full and socket reads are paused. Confined to the event loop. */
     private boolean full;
 
     StreamedExchange(PeerRequest request) {
@@ -37,7 +40,7 @@ final class StreamedExchange extends PeerExchange {
             }
             throw new IllegalStateException("a request failed with an unexpected error", failed.getCause());
         } finally {
-            // After an interrupt there is no reader, so close the response when it arrives.
+            // If the caller was interrupted, nothing will read the response, so close it when it arrives.
             if (!taken)
                 response.whenComplete((late, failure) -> {
                     if (late != null) late.close();
@@ -88,7 +91,7 @@ final class StreamedExchange extends PeerExchange {
         queue.fail(() -> new PeerException(kind, reason));
     }
 
-    /** Ends the exchange when the reader has finished or discards the remainder. */
+    /** Ends the exchange when the reader has consumed the body or abandons the rest of it. */
     private void close() {
         queue.close();
         PeerConnection peerConnection = connection;

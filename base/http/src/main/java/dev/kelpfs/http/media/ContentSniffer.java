@@ -80,8 +80,8 @@ public final class ContentSniffer {
             exact("00 61 73 6D", "application/wasm"));
 
     /**
-     * Candidate signatures for each value of the first byte, nearly always zero or one. Signatures that allow leading
-     * whitespace are also listed under the whitespace bytes.
+     * Candidate signatures, indexed by the first byte of the content. Nearly every entry has at most one candidate.
+     * Signatures that allow leading whitespace are also listed under the whitespace bytes.
      */
     private static final Signature[][] BY_FIRST_BYTE = new Signature[256][];
 

@@ -81,7 +81,10 @@ final class ExtendedParameters {
         return Optional.of(new String(bytes, 0, length, latin ? StandardCharsets.ISO_8859_1 : StandardCharsets.UTF_8));
     }
 
-    /** Reinterprets a value as UTF-8. Headers arrive as one char per byte, but in practice names in them are UTF-8. */
+    /**
+     * Reinterprets a value as UTF-8. Headers are decoded as ISO-8859-1, but in practice clients send file names in
+     * UTF-8.
+     */
     private static String bytesAsText(String value) {
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);

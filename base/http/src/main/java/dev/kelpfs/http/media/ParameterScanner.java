@@ -56,8 +56,8 @@ final class ParameterScanner {
     }
 
     /**
-     * Parses a quoted string. A backslash only escapes characters that need it, because some browsers send Windows
-     * paths unescaped ({@code "C:\dir\a.txt"}).
+     * Parses a quoted string. A backslash is treated as an escape only before a quote or another backslash, because
+     * some browsers send Windows paths unescaped ({@code "C:\dir\a.txt"}).
      */
     private String quoted() throws MalformedMediaTypeException {
         int start = ++at;

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Maps file extensions to media types, independently of the host.
+ * Maps file extensions to media types using a built-in table, so that results do not depend on the host.
  *
  * <p>Source: docs/protocol/volume-server.md, Media types by extension.
  */

@@ -25,7 +25,10 @@ final class Delimiter {
         return bytes.length - LINE_END;
     }
 
-    /** Returns whether the delimiter without its CRLF matches at {@code at}, as far as bytes are available. */
+    /**
+     * Returns whether the available bytes at {@code at} match the delimiter without its leading CRLF. A partial match
+     * counts.
+     */
     boolean matchesAtStart(ByteBuffer window, int at, int limit) {
         return matches(window, at, limit, LINE_END);
     }
@@ -63,8 +66,8 @@ final class Delimiter {
     }
 
     /**
-     * Finds the next CR, eight bytes at a time: {@code x} has a zero byte where both (x - 1) and ~x have the high bit
-     * set.
+     * Finds the next CR, scanning eight bytes at a time with the SWAR zero-byte test
+     * {@code (x - 0x01...) & ~x & 0x80...}.
      */
     private static int carriageReturn(ByteBuffer window, int from, int limit) {
         int at = from;

@@ -6,8 +6,8 @@ import java.util.Set;
 
 /**
  * Rejects forms whose content would be silently dropped: a second file where only one is expected, and fields that only
- * take effect as URL parameters ({@code curl -F file=@a -F ttl=1d}). Other fields are allowed, because web pages often
- * send some along with their files. Stateless.
+ * take effect as URL parameters ({@code curl -F file=@a -F ttl=1d}). Other fields are allowed, because HTML forms often
+ * submit extra fields along with a file. Stateless.
  */
 public final class FileFormRules {
     private static final Set<String> PARAMETERS =
@@ -21,9 +21,9 @@ public final class FileFormRules {
     private FileFormRules() {}
 
     /**
-     * Rejects file metadata in a part's headers, where it would be lost.
+     * Rejects user metadata in the headers of a form part, because it would not be stored.
      *
-     * @throws HttpException 400 if there is any
+     * @throws HttpException 400 if the part has such a header
      */
     public static void requireNoMetadata(PartHeaders part) {
         for (String name : part.names()) {

@@ -31,7 +31,7 @@ public final class MultipartParts {
     }
 
     /**
-     * Returns the next part, or empty after the last.
+     * Returns the next part, or empty if there are no more parts.
      *
      * @throws MultipartException if the body is malformed, truncated, or exceeds a limit
      */

@@ -25,8 +25,8 @@ public final class MultipartReader implements BodyReader {
     }
 
     /**
-     * Advances to the next part, skipping any unread data, or returns empty after the last. Anything after the last
-     * part is ignored.
+     * Advances to the next part, skipping any unread data. Returns empty if there are no more parts; any data after the
+     * last part is ignored.
      *
      * @throws MultipartException if the body is malformed, truncated, or exceeds a limit
      */

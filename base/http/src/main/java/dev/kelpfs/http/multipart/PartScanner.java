@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds parts in a sliding window over a multipart body. Call {@link #nextPart}, then alternate between
- * {@link #available} and consuming bytes from the window until it returns 0. Not thread-safe.
+ * Finds parts in a sliding window over a multipart body. Call {@link #nextPart}, then repeatedly call
+ * {@link #available} and consume that many bytes from the window, until it returns 0. Not thread-safe.
  */
 final class PartScanner {
     /** Reads more of the body. */
@@ -38,7 +38,7 @@ final class PartScanner {
     private int parts;
     /** True at the start of the body or of a part, where a delimiter needs no leading CRLF. */
     private boolean atStart = true;
-    /** Window index up to which the bytes are known to be data. */
+    /** Window index up to which the bytes are known to be part content rather than the start of a delimiter. */
     private int safeUntil;
 
     PartScanner(Boundary boundary, MultipartLimits limits, ByteBuffer window, Refill refill) {
@@ -53,7 +53,7 @@ final class PartScanner {
         return window;
     }
 
-    /** Advances to the next part, skipping the rest of the current one, or returns empty after the last. */
+    /** Advances to the next part, skipping the rest of the current part. Returns empty if there are no more parts. */
     Optional<PartHeaders> nextPart() throws IOException {
         if (state == State.PREAMBLE || state == State.DATA) {
             for (int bytes = available(); bytes > 0; bytes = available()) window.position(window.position() + bytes);

@@ -6,8 +6,8 @@ import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Hashes one volume report. The XOR over all of a server's volumes is the digest with which both ends of a heartbeat
- * verify that their volume lists match.
+ * Computes the hash of one volume's heartbeat report. The XOR of these hashes over all of a server's volumes forms a
+ * digest, which the master and the volume server compare to verify that their volume lists match.
  *
  * <p>The XXH64 input is 57 little-endian bytes: id u32, size u64, files u64, deleted files u64, deleted bytes u64,
  * placement u32, version u32, ttl u32, compact revision u32, disk id u32, read-only u8. The modification time in

@@ -1,5 +1,5 @@
 /**
- * Digests that both ends of a heartbeat compute to check cheaply that their volume lists match. Start with
+ * Heartbeat digests, which let a master and a volume server check cheaply that their volume lists match. Start with
  * {@link dev.kelpfs.wire.digest.ReportHash}. Any change here is a protocol change.
  */
 @NullMarked

@@ -17,15 +17,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which masters the leader admits without administrator action. A master at the address of a member that lost
- * its directory replaces that member. A master in the leader's {@code -peers} is added, unless an administrator removed
- * it. A leader that was started alone also adds masters whose {@code -peers} list all current members, as when growing
- * from one master to three. All others require {@code cluster.raft.add}. Thread-safe.
+ * Decides which masters the leader admits without administrator action. A master that has the address of an existing
+ * member but a new data directory replaces that member. A master in the leader's {@code -peers} is added, unless an
+ * administrator removed it. A leader that was started as a single master also adds masters whose {@code -peers} include
+ * all current members, as when growing from one master to three. All other masters require {@code cluster.raft.add}.
+ * Thread-safe.
  */
 public final class AutomaticAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(AutomaticAdmission.class);
     private static final int MAX_LOGGED = 1000;
-    /** A list of two is more likely a mistake than a plan, since two masters tolerate no failure. */
+    /**
+     * Minimum number of {@code -peers} for automatic expansion. A list of two is probably a mistake, since a two-master
+     * cluster cannot tolerate any failure.
+     */
     private static final int MIN_MASTERS = 3;
 
     private final List<ServerAddress> peers;
@@ -57,8 +61,8 @@ public final class AutomaticAdmission {
     /**
      * Adds a master, blocking until it has caught up with the log and is a member.
      *
-     * @param itsPeers the masters in the newcomer's {@code -peers}
-     * @return a response with the rejection reason, or with none if the master is now a member
+     * @param newcomerPeers the masters in the new master's {@code -peers}
+     * @return a response that contains the rejection reason, or an empty response if the master is now a member
      */
     public JoinResponse admit(RaftLog log, MasterMember newcomer, List<ServerAddress> itsPeers) {
         if (!(log.leadership() instanceof Leadership.Leading))
@@ -83,7 +87,7 @@ public final class AutomaticAdmission {
             LOG.info("Members are {}", after);
             if (after.size() % 2 == 0) {
                 LOG.warn(
-                        "{} masters tolerate the loss of {}, no more than {} would; add another master",
+                        "{} masters tolerate the loss of only {}, the same as a cluster of {};" + " add another master",
                         after.size(),
                         after.size() / 2 - 1,
                         after.size() - 1);
@@ -107,9 +111,9 @@ public final class AutomaticAdmission {
     }
 
     /**
-     * Returns whether a new master's {@code -peers} list itself and all the given members.
+     * Returns whether a new master's {@code -peers} include the master itself and all the given members.
      *
-     * @param itsPeers the masters in its {@code -peers}
+     * @param newcomerPeers the masters in the new master's {@code -peers}
      */
     public static boolean listsWholeCluster(
             ServerAddress newcomer, List<ServerAddress> itsPeers, List<ServerAddress> members) {

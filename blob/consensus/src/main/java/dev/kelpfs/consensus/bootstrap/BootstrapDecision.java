@@ -16,7 +16,10 @@ import java.util.UUID;
  * wait to be added. {@link BootstrapRule} decides how a new cluster is created.
  */
 public final class BootstrapDecision {
-    /** The group id of a single master, which has state but no replicated log for others to join. */
+    /**
+     * The placeholder group id of a standalone master, which has state but no replicated log that other masters could
+     * join.
+     */
     public static final UUID NO_CONSENSUS = new UUID(0, 0);
 
     private BootstrapDecision() {}
@@ -27,7 +30,8 @@ public final class BootstrapDecision {
      * @param peers the masters in its {@code -peers}, including itself
      * @param cluster its cluster, or empty if it has none
      * @param seaweedClusterId the cluster id from state left by a SeaweedFS master, or empty if none
-     * @param bootstrap whether it was started with the option that lets a majority of the peers create a cluster
+     * @param bootstrap whether it was started with {@code -raftBootstrap}, which lets a majority of the peers create a
+     *     cluster
      * @param endorsement the bootstrap attempt that it endorses, possibly its own, or empty if none
      */
     record MasterStatus(
@@ -63,7 +67,7 @@ public final class BootstrapDecision {
             return new MasterStatus(self, peers, cluster, seaweedClusterId, seaweedVolumeId, bootstrap, given);
         }
 
-        /** Returns the status after creating the given cluster, before a leader is elected. */
+        /** Returns the status that this master reports after creating the given cluster, before a leader is elected. */
         MasterStatus founding(StoredIdentity.Cluster founded) {
             KnownCluster known =
                     new KnownCluster(founded.group(), founded.clusterId(), founded.founders(), Optional.empty(), 0);
@@ -81,7 +85,7 @@ public final class BootstrapDecision {
     /**
      * A cluster that a master belongs to.
      *
-     * @param leader the leader, or empty if that master knows of none
+     * @param leader the leader, or empty if the reporting master does not know it
      */
     record KnownCluster(
             UUID group, String clusterId, List<MasterMember> members, Optional<ServerAddress> leader, long term) {}
@@ -95,10 +99,10 @@ public final class BootstrapDecision {
          */
         record Wait(String reason) implements Step {}
 
-        /** Endorse itself as the founder of a new group, and poll again immediately. */
+        /** Propose this master as the founder of a new Raft group, and poll again immediately. */
         record Propose() implements Step {}
 
-        /** Withdraw its endorsement, which is no longer valid, and poll again immediately. */
+        /** Withdraw this master's endorsement, which is no longer valid, and poll again immediately. */
         record Drop(String reason) implements Step {}
 
         /**
@@ -111,7 +115,7 @@ public final class BootstrapDecision {
         /** Join the cluster as a founding member. */
         record Belong(UUID group, List<MasterMember> members, String clusterId, long seaweedVolumeId) implements Step {}
 
-        /** Request that a single master convert to a multi-master cluster, then poll again. */
+        /** Request that a standalone master convert to a multi-master cluster, then poll again. */
         record RequestExpansion(ServerAddress single) implements Step {}
 
         /** Request that the leader add this master to the cluster. */
@@ -177,7 +181,8 @@ public final class BootstrapDecision {
         if (known.group().equals(NO_CONSENSUS)) {
             ServerAddress single = known.members().getFirst().address();
             if (AutomaticAdmission.listsWholeCluster(self.self().address(), self.peers(), List.of(single))) {
-                // Two masters tolerate no failure, so the third must be up before the second joins.
+                // A two-master cluster cannot tolerate any failure, so wait until all listed peers are up before
+                // expanding.
                 List<String> missing = self.peers().stream()
                         .filter(peer -> !peer.isSameServer(self.self().address()))
                         .filter(peer -> responses.keySet().stream().noneMatch(peer::isSameServer))
@@ -208,7 +213,7 @@ public final class BootstrapDecision {
     }
 
     /**
-     * Returns whether this master may endorse the founder, after which it endorses no other.
+     * Returns whether this master may endorse the given founder. A master endorses at most one founder at a time.
      *
      * @param self this master's current status
      * @param known the latest responses from the other masters

@@ -17,13 +17,13 @@ import java.util.TreeMap;
  *
  * <p>One master proposes itself as the founder by endorsing itself, and every other master endorses at most one
  * founder. The founder needs endorsements from all listed masters, or from a majority if any of them was started with
- * the option that allows this. Any two majorities share a master, which endorsed only one founder, so one peer list can
- * never produce two clusters.
+ * {@code -raftBootstrap}. Any two majorities overlap in at least one master, so one peer list can never produce two
+ * clusters.
  *
- * <p>An endorsement ends when its founder, queried after the endorsement was given, reports that it has abandoned the
- * attempt, since it will then never create that group. It also ends when all listed masters report having no cluster
- * and the founder has a new directory, since no master can then belong to that group. In all other cases, only an
- * operator can know that the founder is permanently lost.
+ * <p>An endorsement is released in two cases. The first is when the founder later reports that it has abandoned the
+ * attempt, so it will never create that group. The second is when the founder has a new data directory and all listed
+ * masters report having no cluster, so no master can belong to that group. In all other cases, only an operator can
+ * confirm that the founder is permanently lost.
  */
 final class BootstrapRule {
     private final MasterStatus self;
@@ -94,7 +94,7 @@ final class BootstrapRule {
         return new Step.Wait("enough masters are up; " + address(founder) + " will create the cluster");
     }
 
-    /** Returns the next step after this master has endorsed another one. */
+    /** Returns the next step for a master that has endorsed another master as the founder. */
     private Step followEndorsement(Endorsement given) {
         String founder = given.founder().address().http();
         Optional<MasterStatus> response = responding.stream()
@@ -175,7 +175,7 @@ final class BootstrapRule {
         return inherited;
     }
 
-    /** Explains why no cluster has been created yet, and what the operator can do. */
+    /** Returns a message that explains why no cluster has been created yet, and what the operator can do. */
     private String waitReason() {
         StringBuilder reason = new StringBuilder(
                 bootstrapsWithMajority()
@@ -196,19 +196,17 @@ final class BootstrapRule {
         }
         int free = responding.size() - endorsing.size();
         if (!bootstrapsWithMajority() && !missing.isEmpty() && free >= majority()) {
-            reason.append(". A majority is up, ")
+            reason.append(". A majority is up (")
                     .append(free)
                     .append(" of ")
                     .append(listed)
-                    .append(": to create the cluster without the others, restart one of the running masters with"
-                            + " -raftBootstrap. Only do this if the missing masters never belonged to a cluster;"
-                            + " otherwise there will be two clusters");
+                    .append("). To create the cluster without the others, restart one of the running masters with" + " -raftBootstrap. Only do this if the missing masters never belonged to a cluster;" + " otherwise there will be two clusters");
         }
         return reason.toString();
     }
 
     /**
-     * Returns whether the given master endorsed a founder other than itself and other than the one this master
+     * Returns whether the given master endorsed a competing founder: neither itself nor the founder that this master
      * endorsed.
      */
     private boolean supportsAnother(MasterStatus one) {

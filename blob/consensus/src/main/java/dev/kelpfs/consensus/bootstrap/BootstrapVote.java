@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists the endorsement of a master without a cluster in its state directory. An endorsement is durable before it is
- * reported to another master, and its removal is durable before a new one is given. One thread polls the other masters
- * and {@linkplain #decide decides}, while their requests may arrive concurrently on any thread.
+ * Manages this master's bootstrap vote (its endorsement) and persists it in the state directory. An endorsement is
+ * durable before it is reported to another master, and its removal is durable before a new endorsement is given. One
+ * thread polls the other masters and calls {@link #decide}; requests from other masters may arrive concurrently on any
+ * thread.
  */
 final class BootstrapVote {
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapVote.class);
@@ -29,7 +30,7 @@ final class BootstrapVote {
     private final Path directory;
     private final RandomGenerator random;
     private final ReentrantLock lock = new ReentrantLock();
-    /** Both fields are written under the lock, after the file has been updated. */
+    /** This field and {@code status} are written under the lock, after the corresponding file has been updated. */
     private volatile StoredIdentity identity;
 
     private volatile MasterStatus status;
@@ -62,12 +63,12 @@ final class BootstrapVote {
         return status;
     }
 
-    /** Returns this master's identity, which includes the cluster once that is durable. */
+    /** Returns this master's identity. It includes the cluster only after the membership has been persisted. */
     StoredIdentity identity() {
         return identity;
     }
 
-    /** Sets whether this master reports that a majority is sufficient to create a cluster. */
+    /** Sets whether this master advertises that a majority of the peers is sufficient to create a cluster. */
     void bootstrap(boolean majorityIsEnough) {
         lock.lock();
         try {
@@ -78,7 +79,7 @@ final class BootstrapVote {
     }
 
     /**
-     * Handles another master's introduction, which may request an endorsement.
+     * Handles a status message from another master, which may be requesting an endorsement.
      *
      * @return this master's status, including the endorsement if one was given
      */
@@ -148,8 +149,8 @@ final class BootstrapVote {
         StoredIdentity member = new StoredIdentity(identity.incarnation(), Optional.of(cluster));
         member.write(disk, directory);
         identity = member;
-        // Report the new cluster to the other founders immediately, so that all open their logs at the same time. A
-        // master that has yet to be added keeps its old status, so that its endorsement does not look withdrawn.
+        // A founder advertises the new cluster immediately, so that all founders open their logs at the same time. A
+        // master that still has to join keeps its old status, so that its endorsement does not appear to be withdrawn.
         if (!cluster.founders().isEmpty()) status = status.founding(cluster);
         Endorsement.remove(disk, directory);
     }

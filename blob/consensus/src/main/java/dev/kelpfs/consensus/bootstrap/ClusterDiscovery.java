@@ -47,8 +47,8 @@ public final class ClusterDiscovery {
     private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(20);
     private static final int MAX_MASTERS = 64;
     /**
-     * How long to listen for volume servers before a majority may create a cluster. Volume servers retry an unreachable
-     * master every 200 ms, so those of a cluster whose state this master lost will connect within this time.
+     * How long to wait for volume servers to connect before a majority may create a cluster. If this master lost its
+     * state, the volume servers of the existing cluster will connect within this time, because they retry every 200 ms.
      */
     private static final Duration LISTEN_TIME = Duration.ofSeconds(2);
 
@@ -70,12 +70,12 @@ public final class ClusterDiscovery {
     private volatile List<ServerAddress> members = List.of();
 
     /**
-     * Creates the discovery.
+     * Creates the cluster discovery for a master.
      *
      * @param directory the directory in which the identity is stored
-     * @param bootstrap whether a majority of the peers may create a cluster, unless a volume server already belongs to
-     *     one
-     * @param inherited state left next to the directory by a SeaweedFS master
+     * @param bootstrap whether a majority of the peers may create a cluster, unless a volume server reports an existing
+     *     cluster
+     * @param inherited state that a SeaweedFS master left in the parent directory
      * @param threads runs calls to other masters; owned by the caller
      */
     public ClusterDiscovery(
@@ -124,9 +124,9 @@ public final class ClusterDiscovery {
     }
 
     /**
-     * Handles another master's introduction, which may request an endorsement.
+     * Handles another master's status message, which may request an endorsement.
      *
-     * @return this master's resulting introduction
+     * @return this master's status after handling the message
      */
     public Introduction handleIntroduction(Introduction other) {
         if (!other.hasEndorsement()) return introduction();
@@ -144,8 +144,8 @@ public final class ClusterDiscovery {
     }
 
     /**
-     * Records that a volume server of the given cluster is looking for its leader here. Offline masters may belong to
-     * that cluster, so no new one is created without them.
+     * Records that a volume server from the given cluster has contacted this master. The offline masters may belong to
+     * that cluster, so from then on no new cluster is created without them.
      */
     public void noteClusterInUse(String clusterId) {
         clusterInUse = clusterId;
@@ -162,14 +162,16 @@ public final class ClusterDiscovery {
     }
 
     /**
-     * Returns the cluster members reported by other masters, or the masters in {@code -peers} until there is a report.
+     * Returns the cluster members reported by other masters, or the masters in {@code -peers} if no members have been
+     * reported yet.
      */
     public List<ServerAddress> masters() {
         return members.isEmpty() ? peers : members;
     }
 
     /**
-     * Queries whether this master has been removed from its cluster. Only the leader's response counts.
+     * Queries the other masters to find out whether this master has been removed from its cluster. Only the leader's
+     * response is trusted.
      *
      * @param known masters to query in addition to those in {@code -peers}
      * @param term the highest term known to this master
@@ -252,8 +254,8 @@ public final class ClusterDiscovery {
     }
 
     /**
-     * Returns user-facing descriptions, with cluster ids, of the masters in {@code -peers} that belong to a different
-     * cluster than this group.
+     * Returns the masters in {@code -peers} that belong to a different cluster, each formatted for display with its
+     * cluster id.
      */
     public List<String> foreignMasters(UUID group) throws InterruptedException {
         Map<ServerAddress, MasterStatus> responses = introduce(vote.status().with(Optional.empty()));

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A promise by a master without a cluster to take part in exactly one bootstrap attempt. It is persisted in the state
- * directory's {@code endorsement} file before it is given, and kept until the master belongs to a cluster. A founder
- * endorses itself first.
+ * A bootstrap vote: the promise of a master without a cluster to take part in exactly one bootstrap attempt. It is
+ * persisted in the state directory's {@code endorsement} file before it is sent, and kept until the master belongs to a
+ * cluster. A founder endorses itself first.
  *
  * @param founder the master that may create the cluster
- * @param group the log that the founder would start; unique per attempt
+ * @param group the id of the Raft group that the founder would create; unique per attempt
  */
 public record Endorsement(MasterMember founder, UUID group) {
     private static final long MAGIC = 0x4B454C50454E444FL;
@@ -94,9 +94,6 @@ public record Endorsement(MasterMember founder, UUID group) {
      * @param endorser the master that gave the endorsement
      */
     public String revocationInstructions(ServerAddress endorser) {
-        return "If " + founder.address().http() + " is permanently lost and never created a cluster, stop "
-                + endorser.http() + ", remove m" + endorser.httpPort() + "/kelp/" + FILE
-                + " from its -mdir and restart it; if " + founder.address().http()
-                + " did create a cluster, this will result in two";
+        return "If " + founder.address().http() + " is permanently lost and never created a cluster, stop " + endorser.http() + ", remove m" + endorser.httpPort() + "/kelp/" + FILE + " from its -mdir and restart it; if " + founder.address().http() + " did create a cluster, this will result in two clusters";
     }
 }

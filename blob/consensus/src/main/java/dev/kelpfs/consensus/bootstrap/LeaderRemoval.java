@@ -15,8 +15,9 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Removes a former leader through its successor. A leader must not remove itself: the Raft library would close it while
- * holding a lock and wait for writes that need the same lock, so one badly timed write would deadlock the master.
+ * Removes a former leader from the cluster by sending the request to its successor. A leader must not remove itself:
+ * the Raft library would shut it down while holding a lock and wait for pending writes that need the same lock, which
+ * can deadlock the master.
  */
 final class LeaderRemoval {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -31,8 +32,8 @@ final class LeaderRemoval {
     }
 
     /**
-     * Retries the removal on the new leader until the master is no longer a member. The new leader rejects it until it
-     * is ready.
+     * Sends the removal request to the new leader, retrying until the master is no longer a member. Retries are needed
+     * because a new leader rejects membership changes until it is ready.
      *
      * @throws IOException on timeout
      */
@@ -45,7 +46,7 @@ final class LeaderRemoval {
                 stub(leader).raftRemoveServer(request);
                 return;
             } catch (StatusRuntimeException rejected) {
-                // The response to an earlier request may have been lost.
+                // An earlier attempt may have succeeded even though its response was lost.
                 if (isRemoved(leader, removed)) return;
                 if (ticker.since(start).compareTo(TIMEOUT) > 0) {
                     throw new IOException(

@@ -14,17 +14,20 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Streams the current leader to all watchers. The view is sent immediately after every change, and repeated once a
- * second (less often with many watchers) for servers that cannot reach the leader. A single thread sends, and a stalled
- * client misses only repeats. Thread-safe.
+ * Streams the current leader and members to all watchers. An update is sent immediately after every change, and
+ * repeated once a second (less often with many watchers) for servers that cannot reach the leader. A single thread
+ * sends all updates; a stalled client is skipped and catches up on the next repeat. Thread-safe.
  */
 public final class LeaderWatchStreams implements AutoCloseable {
     private static final Duration REPEAT_INTERVAL = Duration.ofSeconds(1);
-    /** Each repeat is a separate packet, which costs the leader of a large cluster as much as a heartbeat. */
+    /**
+     * Target rate of repeated updates across all streams. Each update is a separate packet and costs the leader as much
+     * as a heartbeat.
+     */
     private static final int MAX_REPEATED_PER_SECOND = 100;
     /**
-     * Caps the repeat interval, because volume servers consider a cluster lost after 30 seconds of silence and may
-     * follow another one.
+     * Maximum multiple of the base repeat interval. Volume servers consider a cluster lost after 30 seconds of silence
+     * and may then switch to another cluster.
      */
     private static final int MAX_INTERVAL_FACTOR = 10;
 
@@ -95,7 +98,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
     }
 
     /** Blocks until there is a change, or the view is due to be repeated. */
-    @SuppressWarnings("WaitNotInLoop") // A spurious wakeup only repeats the view early.
+    @SuppressWarnings("WaitNotInLoop") // A spurious wakeup is harmless: it only resends the view early.
     private void pause() throws InterruptedException {
         lock.lockInterruptibly();
         try {

@@ -57,10 +57,10 @@ public final class MastersService extends MastersImplBase {
     /**
      * Creates the service.
      *
-     * @param introduction responds to another master's introduction with this master's; may write to disk
+     * @param introduction handles another master's status message and returns this master's status; may write to disk
      * @param admission adds a master that was started with the given peers, or returns the rejection reason; may block
-     * @param failedWrites receives client reports; must be fast
-     * @param health reports the problems known to this master, without contacting others
+     * @param failedWrites receives failed-write reports from clients; must be fast
+     * @param health reports the problems known to this master, without contacting other servers
      * @param clustersInUse receives the cluster id of every volume server that is looking for its leader; must be fast
      */
     public MastersService(

@@ -6,8 +6,8 @@ import java.io.IOException;
 /** Administrator-requested membership and leadership changes. Calls block and only work on the leader. Thread-safe. */
 public interface MemberChanges {
     /**
-     * Adds the master at this address. It must be running with {@code -peers} that point to this cluster, and sends the
-     * join request itself.
+     * Adds the master at this address. That master must already be running with {@code -peers} that point to this
+     * cluster, because it has to send the join request.
      *
      * @throws IOException if it does not join in time; the message includes a remedy
      */

@@ -74,8 +74,8 @@ public final class RaftMemberChanges implements MemberChanges {
             leaderRemoval.request(transfer(), self);
             return;
         }
-        // Commit the removal first, so that the master cannot rejoin automatically in between. If only this step
-        // succeeds, the master remains a member.
+        // Record the removal before changing the Raft membership, so that the master cannot rejoin automatically. If
+        // the membership change then fails, the master remains a member.
         CommitWaiter.commit(
                 log.get(),
                 StateCommands.masterRemoved(removed.getFirst().address()),

@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
  * A master's identity, stored in the state directory's {@code identity} file. The whole file is replaced when the
  * master joins a cluster.
  *
- * @param incarnation identifies the state directory; a new directory gets a new one
- * @param cluster the cluster, or empty until the master belongs to one
+ * @param incarnation a random id that identifies the state directory; it changes if the directory is recreated
+ * @param cluster the cluster, or empty if the master has not joined a cluster yet
  */
 public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
     private static final long MAGIC = 0x4B454C504D494459L;
@@ -29,7 +29,7 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
     /**
      * The cluster that a master belongs to.
      *
-     * @param group the id of the cluster's log
+     * @param group the Raft group id
      * @param founders the founding members; empty for a master that was added later
      * @param clusterId the id that the first leader assigns to the cluster; empty for a master that was added later
      * @param seaweedVolumeId the highest volume id allocated by SeaweedFS masters
@@ -55,7 +55,10 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
         return created;
     }
 
-    /** Returns an identity with a new incarnation that knows the cluster but has never been a member. */
+    /**
+     * Returns an identity with a new incarnation that keeps the Raft group id but is treated as never having been a
+     * member.
+     */
     public StoredIdentity withoutMembership(RandomGenerator random) {
         return new StoredIdentity(
                 incarnation(random), cluster.map(known -> new Cluster(known.group, List.of(), "", 0)));

@@ -25,8 +25,8 @@ public final class ClusterBootstrap {
     private ClusterBootstrap() {}
 
     /**
-     * Bootstraps the cluster if the log has none, continuing after the ids allocated by a previous SeaweedFS master, if
-     * any.
+     * Bootstraps the cluster if the log has no cluster id yet. If a SeaweedFS master ran here before, id allocation
+     * continues above the ids that it allocated.
      *
      * @param directory {@code <mdir>/m<port>}, where a SeaweedFS master may have left its state
      * @return true if the cluster was just created, false if it already existed
@@ -44,15 +44,15 @@ public final class ClusterBootstrap {
     }
 
     /**
-     * Bootstraps the cluster with the given id if the log has none.
+     * Bootstraps the cluster with the given id if the log has no cluster id yet.
      *
-     * @param highest the highest volume id allocated by SeaweedFS
+     * @param highestVolumeId the highest volume id allocated by SeaweedFS
      * @return true if the cluster was just created, false if it already existed
      */
     public static boolean createIfAbsent(StateLog log, String clusterId, long highest) throws IOException {
         if (!log.read(MasterState::clusterId).isEmpty()) return false;
-        // Commit the volume ids first. After a crash in between, the cluster still has no id, so the next start repeats
-        // both steps.
+        // Reserve the volume ids before setting the cluster id. After a crash between the two commits, the cluster
+        // still has no id, so the next start repeats both.
         if (highest > 0) {
             CommitWaiter.commit(log, StateCommands.reserveVolumeIds(UNSEEN_VOLUME_IDS, highest), FAILURE);
             LOG.info(

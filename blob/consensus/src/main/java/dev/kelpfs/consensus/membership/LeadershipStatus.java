@@ -18,7 +18,7 @@ public final class LeadershipStatus {
     private final Ticker ticker;
     private final String warning;
     private final long startedNanos;
-    /** Updated once the bound ports are known. */
+    /** This master's address. Updated once the bound ports are known. */
     private volatile ServerAddress address;
 
     /**
@@ -36,8 +36,8 @@ public final class LeadershipStatus {
     }
 
     /**
-     * Returns whether this master is the leader. A standalone master that can no longer write its state still counts,
-     * because the ids it has reserved remain valid.
+     * Returns whether this master is the leader. A standalone master that can no longer write its state still counts as
+     * the leader, because the ids it has already reserved remain valid.
      */
     public boolean isLeader() {
         return switch (log.leadership()) {
@@ -102,7 +102,7 @@ public final class LeadershipStatus {
     /**
      * A server that is down.
      *
-     * @param since when it went down, by the wall clock of the leader that detected it
+     * @param since the time it went down, as recorded by the leader
      * @param volumes its last known number of volumes
      */
     public record DownServer(String url, String dataCenter, String rack, Instant since, int volumes) {}

@@ -16,10 +16,11 @@ import java.util.List;
  */
 public interface MasterQuorum extends AutoCloseable {
     /**
-     * Facts that a new leader needs about the state it inherits.
+     * Describes the state that a new leader takes over.
      *
      * @param founded whether the cluster was just created
-     * @param tailTruncated whether a crash left a torn log tail; the truncated part may have held an id reservation
+     * @param tailTruncated whether a torn log tail was truncated after a crash; the lost entries may have included an
+     *     id reservation
      */
     record Inheritance(boolean founded, boolean tailTruncated) {}
 
@@ -35,27 +36,29 @@ public interface MasterQuorum extends AutoCloseable {
     /** Returns the replicated state, which is closed with this object. */
     StateLog log();
 
-    /** Starts the work that involves other masters. Called once the ports are open. */
+    /** Starts background communication with the other masters. Called once the ports are open. */
     void start();
 
-    /** Commits the prerequisites of a new term, such as the id of a new cluster. */
+    /** Prepares a newly elected leader by committing any required initial state, such as the id of a new cluster. */
     Inheritance inherit() throws IOException;
 
     /**
-     * Handles another master's introduction.
+     * Handles another master's status message.
      *
-     * @return this master's introduction
+     * @return this master's status
      */
     Introduction handleIntroduction(Introduction other);
 
-    /** Records that a volume server of the given cluster is looking for its leader here. Must be fast. */
+    /**
+     * Records that a volume server from the given cluster has contacted this master to find its leader. Must be fast.
+     */
     default void noteClusterInUse(String clusterId) {}
 
     /**
      * Adds a master to the cluster.
      *
-     * @param peers the masters in its {@code -peers}, including itself
-     * @return a response with the rejection reason, or with none if the master is now a member
+     * @param peers the masters in the new master's {@code -peers}, including itself
+     * @return a response that contains the rejection reason, or an empty response if the master is now a member
      */
     JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers);
 
@@ -71,15 +74,15 @@ public interface MasterQuorum extends AutoCloseable {
     String waitReason();
 
     /**
-     * Returns whether waiting is futile, because an administrator must either add this master to the cluster or stop
-     * it.
+     * Returns whether this master cannot join automatically, so that an administrator must either add it to the cluster
+     * or stop it.
      */
     boolean needsAdmission();
 
     /** Returns the gRPC services that other masters call. */
     List<BindableService> services();
 
-    /** Transfers leadership to another member, if this master is the leader and there is one. */
+    /** Transfers leadership to another member. Does nothing if this master is not the leader or is the only member. */
     void transferLeadership();
 
     @Override

@@ -24,16 +24,18 @@ import org.jspecify.annotations.Nullable;
 public final class PendingLog implements StateLog {
     private static final Leadership NO_LEADER = new Leadership.Following(0, Optional.empty());
 
-    /** Served until there is a real log. */
+    /** The empty state that readers see until the real log is installed. */
     @GuardedBy("empty")
     private final MasterState empty = new MasterState();
 
     @GuardedBy("this")
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
-    /** Written only while holding {@code this}. */
+    /** The real log, or null until it is installed. Written only while holding {@code this}. */
     private volatile @Nullable StateLog delegate;
 
-    /** Installs the real log, which is closed with this object. The caller must have closed the previous one. */
+    /**
+     * Installs the real log, which is closed with this object. The caller must already have closed any previous log.
+     */
     public void setLog(StateLog log) {
         List<Consumer<Leadership>> all;
         synchronized (this) {

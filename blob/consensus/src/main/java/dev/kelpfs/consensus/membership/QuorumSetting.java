@@ -32,8 +32,8 @@ public record QuorumSetting(
         RpcChannels channels,
         ExecutorService threads) {
     /**
-     * Returns whether the master has no peers and has never been a Raft member. Such a master leads immediately, using
-     * a local log.
+     * Returns whether the master has no peers and has never been a Raft member. Such a master becomes the leader
+     * immediately and uses a local log.
      */
     public boolean isStandalone() throws IOException {
         return peers.size() == 1 && !StoredIdentity.isClusterMember(disk, directory);

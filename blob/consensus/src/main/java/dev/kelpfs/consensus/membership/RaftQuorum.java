@@ -55,7 +55,10 @@ final class RaftQuorum implements MasterQuorum {
             Thread.ofVirtual().name("kelp-master-search").unstarted(this::search);
     private final AutomaticAdmission admission;
 
-    /** Once the discovery thread is running, only it modifies this field and the following ones. */
+    /**
+     * This master's identity. After the discovery thread has started, it is the only writer of this field and the
+     * following fields.
+     */
     private volatile StoredIdentity identity;
 
     private volatile ClusterDiscovery discovery;
@@ -132,7 +135,8 @@ final class RaftQuorum implements MasterQuorum {
         Disk disk = setting.disk();
         boolean single = LocalLog.exists(disk, setting.directory());
         if (identity.cluster().isPresent()) {
-            // A crash occurred after the replicated log became authoritative but before the standalone log was deleted.
+            // A leftover standalone log means that a crash occurred after the migration to Raft committed, so finish
+            // the cleanup.
             if (single) LocalLog.delete(disk, setting.directory());
             useLog(openLog(identity.cluster().get()));
         } else if (single) {
@@ -140,7 +144,7 @@ final class RaftQuorum implements MasterQuorum {
             MasterSnapshot state = before.read(MasterState::snapshot);
             tailTruncated = before.tailTruncated();
             before.closeKeepingLock();
-            // State without a cluster id does not belong to any cluster.
+            // Without a cluster id the state was never initialized, so there is nothing to migrate.
             if (!state.getClusterId().isEmpty()) migrate(state);
         }
         if (setting.bootstrap() && raft != null) {
@@ -151,8 +155,8 @@ final class RaftQuorum implements MasterQuorum {
     }
 
     /**
-     * Migrates a standalone master's state to a replicated log. The identity is written last and is the commit point:
-     * after an earlier crash the master is still standalone, and after a later one it is a Raft member.
+     * Migrates a standalone master's state to a replicated log. Writing the identity is the last step and the commit
+     * point: a crash before it leaves the master standalone, and a crash after it leaves a Raft member.
      */
     private void migrate(MasterSnapshot state) throws IOException {
         LOG.info(
@@ -217,8 +221,9 @@ final class RaftQuorum implements MasterQuorum {
     }
 
     /**
-     * Joins or leaves the cluster. A master that has never been a member requests to join. A former member checks
-     * whether it was removed, since the cluster may simply have no leader at the moment.
+     * Handles a master that is not an active member. A master that has never been a member requests to join. A former
+     * member leaves only after confirming that it was removed, since the cluster may simply have no leader at the
+     * moment.
      */
     private void rejoinOrLeave(StoredIdentity.Cluster cluster) throws IOException, InterruptedException {
         RaftLog opened = opened();

@@ -44,7 +44,7 @@ final class StandaloneQuorum implements MasterQuorum {
 
     @GuardedBy("this")
     private LocalLog localLog;
-    /** Null until another master is added. Set once, while holding {@code this}. */
+    /** The Raft quorum, or null while this master is standalone. Set once, while holding {@code this}. */
     private volatile @Nullable RaftQuorum raftQuorum;
 
     private StandaloneQuorum(QuorumSetting setting, LocalLog localLog, boolean founded) {
@@ -90,8 +90,8 @@ final class StandaloneQuorum implements MasterQuorum {
     }
 
     /**
-     * Migrates to a replicated log. Commands are rejected in the meantime and retried by their callers; previously
-     * reserved ids can still be allocated.
+     * Migrates to a replicated log. During the migration, commands are rejected and retried by their callers;
+     * previously reserved ids can still be allocated.
      */
     private synchronized RaftQuorum migrateToRaft() throws IOException {
         RaftQuorum before = raftQuorum;
@@ -105,7 +105,8 @@ final class StandaloneQuorum implements MasterQuorum {
             return quorum;
         } catch (IOException | RuntimeException failed) {
             if (StoredIdentity.isClusterMember(setting.disk(), setting.directory())) {
-                // Commands written to the local log from now on would be lost after a restart.
+                // Do not reopen the local log: the identity already marks this master as a Raft member, so new commands
+                // in that log would be lost on restart.
                 throw new IOException(
                         "the disk failed in the last step of the Raft migration, so this master may be either"
                                 + " standalone or a Raft member; it will commit nothing further;"
@@ -135,8 +136,8 @@ final class StandaloneQuorum implements MasterQuorum {
     }
 
     /**
-     * Introduces this master as having state, so that no second cluster is created, but no replicated log for others to
-     * join.
+     * Returns this master's status. A standalone master reports that it has state, so that no second cluster is
+     * created, but that it has no Raft group for others to join.
      */
     @Override
     public Introduction handleIntroduction(Introduction other) {
@@ -174,7 +175,10 @@ final class StandaloneQuorum implements MasterQuorum {
                 .build();
     }
 
-    /** Migrates to Raft and rejects the request, so that the newcomer retries and finds a cluster that it can join. */
+    /**
+     * Migrates to Raft and rejects the join request, so that the new master retries and joins through the normal Raft
+     * path.
+     */
     private JoinResponse migrateFor(MasterMember newcomer) {
         try {
             migrateToRaft();

@@ -3,13 +3,13 @@ package dev.kelpfs.consensus.raft;
 import java.time.Duration;
 
 /**
- * An adaptive extension of the election timeout. It starts at zero and grows when masters are slow rather than dead:
- * with the longest pause after which messages resumed, and when the leader changes repeatedly in a short time. It
- * halves every 30 quiet seconds. A leader whose process has exited is still replaced immediately; see
- * {@link LeaderProbe}. Immutable.
+ * An adaptive addition to the election timeout, for masters that are slow rather than dead. It starts at zero and grows
+ * after a pause in the leader's messages or after repeated leader changes in a short time. It halves every 30 seconds
+ * without such events. A leader whose process has exited is still replaced immediately; see {@link LeaderProbe}.
+ * Immutable.
  *
  * <p>Without it, a large cluster can livelock: all servers connect to a new leader, which becomes too busy to send
- * heartbeats, so another one is elected and all servers reconnect to that.
+ * heartbeats, so another leader is elected and all servers reconnect again.
  *
  * @param addedNanos the delay as of {@code raisedNanos}
  * @param raisedNanos when the delay was last raised
@@ -19,13 +19,13 @@ import java.time.Duration;
 public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos, boolean hasChanged) {
     public static final ElectionDelay NONE = new ElectionDelay(0, 0, 0, false);
     static final Duration MAX = Duration.ofSeconds(5);
-    /** The delay after the first two leader changes in quick succession. */
+    /** The initial delay, applied when two leader changes occur in quick succession. */
     static final Duration INITIAL = Duration.ofMillis(600);
 
     static final Duration HALF_LIFE = Duration.ofSeconds(30);
-    /** Leader changes within this window are assumed to have a common cause. */
+    /** Leader changes that are closer together than this count as flapping. */
     static final Duration FLAPPING_WINDOW = Duration.ofMinutes(1);
-    /** Shorter pauses are normal. */
+    /** Pauses shorter than this are normal and do not raise the delay. */
     static final Duration MIN_PAUSE = Duration.ofMillis(150);
 
     private static final int MAX_HALVINGS = 62;
@@ -41,8 +41,8 @@ public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos
     }
 
     /**
-     * Returns the delay after a pause has ended, in which this master was stalled or heard nothing from a leader that
-     * is still leading. Allows for the next pause to be twice as long.
+     * Returns the updated delay after a pause, during which either this master was stalled or a live leader sent
+     * nothing. The delay is raised to twice the length of the pause.
      */
     public ElectionDelay afterPause(Duration pause, long nowNanos) {
         if (pause.compareTo(MIN_PAUSE) < 0) return this;

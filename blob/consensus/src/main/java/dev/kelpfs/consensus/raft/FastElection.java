@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 final class FastElection {
     private static final Logger LOG = LoggerFactory.getLogger(FastElection.class);
     /**
-     * Stagger between consecutive masters. An election takes a fraction of this time, but busy hosts detect the loss at
-     * different times, and two candidates may need several rounds. Waiting costs nothing: with three masters, the last
-     * one cannot be elected without the other anyway.
+     * Delay between the election attempts of consecutive masters. An election takes a fraction of this time, but busy
+     * hosts detect the leader's failure at different times, and competing candidates may need several rounds. The delay
+     * costs nothing with three masters, because neither survivor can win without the other's vote.
      */
     private static final Duration STAGGER = Duration.ofMillis(300);
 
@@ -63,8 +63,8 @@ final class FastElection {
     }
 
     /**
-     * Starts the election on behalf of the old leader, as a leadership transfer does. This skips the pre-vote, in which
-     * the others report whether they are still in contact with the leader.
+     * Starts the election on behalf of the old leader, as a leadership transfer does. This skips the pre-vote phase,
+     * which the other masters would reject while they still consider the leader alive.
      */
     private void startElection(RaftPeerId leader) throws IOException {
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();

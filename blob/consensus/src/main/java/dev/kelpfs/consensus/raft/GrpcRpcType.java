@@ -19,7 +19,10 @@ public final class GrpcRpcType implements RpcType {
 
     public GrpcRpcType() {}
 
-    /** Returns parameters that carry the transport's dependencies through the library. */
+    /**
+     * Wraps the transport's dependencies in Raft library parameters, which is how they reach the reflectively created
+     * factory.
+     */
     static Parameters parameters(GrpcTransport.Wiring wiring) {
         Parameters parameters = new Parameters();
         parameters.put(WIRING, wiring, GrpcTransport.Wiring.class);

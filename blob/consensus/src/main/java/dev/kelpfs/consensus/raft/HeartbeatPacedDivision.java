@@ -18,10 +18,10 @@ import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * Overrides the heartbeat interval of the library's log appender, which has no setting for it. By default the library
- * sends a heartbeat after half the minimum election timeout, which tolerates only one late call. It also retries a dead
- * follower every 25 ms; this slows that to the heartbeat interval, because a leader is busiest just after another
- * master has failed.
+ * Overrides the heartbeat interval of the Raft library's log appender, which has no setting for it. By default the
+ * library sends a heartbeat after half the minimum election timeout, which tolerates only one late heartbeat. The
+ * library also retries a dead follower every 25 ms; this class slows the retries to the heartbeat interval, because a
+ * leader is busiest just after another master has failed.
  */
 record HeartbeatPacedDivision(RaftServer.Division delegate, Duration heartbeat) implements RaftServer.Division {
     private record Paced(DivisionProperties delegate, TimeDuration heartbeat) implements DivisionProperties {

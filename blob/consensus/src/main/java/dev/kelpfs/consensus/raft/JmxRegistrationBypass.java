@@ -7,13 +7,14 @@ import javax.management.MBeanServerDelegate;
 
 /**
  * Starts the Raft library without its JMX bean. Registering the first bean makes the JVM create its platform beans,
- * which adds 200 ms to every master startup. With this bypass they are only created when a JMX client connects. The
- * library tolerates the failed registration. If a JMX client has already connected, the bean is registered as usual.
+ * which adds 200 ms to every master startup. With this bypass, the platform beans are only created when a JMX client
+ * connects. The library tolerates the failed registration. If a JMX client has already connected, the bean is
+ * registered as usual.
  */
 public final class JmxRegistrationBypass extends MBeanServerBuilder {
     /**
-     * The system property naming the class that builds the JVM's MBean server. It is only set during startup, because
-     * the JVM threads that serve JMX could not load this class.
+     * The system property that selects the JVM's MBean server builder. It is only set while Raft is starting, because
+     * the JVM threads that serve JMX would be unable to load this class.
      */
     private static final String BUILDER = "javax.management.builder.initial";
 
@@ -24,7 +25,9 @@ public final class JmxRegistrationBypass extends MBeanServerBuilder {
         void run() throws IOException;
     }
 
-    /** Runs a start with the bypass in place, one at a time per process. */
+    /**
+     * Starts a Raft server with the bypass in place. Calls are serialized, because the system property is process-wide.
+     */
     static synchronized void runWithBypass(Start start) throws IOException {
         if (System.getProperty(BUILDER) != null) {
             start.run();

@@ -16,8 +16,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects immediately that the leader's process has exited: its connection breaks and its port refuses a new one. A
- * lost host or network failure gives no such signal, so the election timeout applies as usual. Thread-safe.
+ * Fast failure detector for the leader. If the connection to the leader breaks and its port then refuses new
+ * connections, the leader's process has exited. A host or network failure gives no such signal, so the election timeout
+ * applies as usual. Thread-safe.
  */
 final class LeaderProbe implements AutoCloseable {
     private static final int ATTEMPTS = 5;
@@ -55,7 +56,7 @@ final class LeaderProbe implements AutoCloseable {
         this.onProcessGone = onProcessGone;
     }
 
-    /** Watches this leader instead of the previous one. */
+    /** Starts watching the given leader, and stops watching the previous leader. */
     void follow(Followed next) {
         synchronized (this) {
             if (next.equals(watched)) return;
@@ -81,13 +82,13 @@ final class LeaderProbe implements AutoCloseable {
     private void observe(Followed leader, ManagedChannel channel, boolean wasReady) {
         if (!isFollowed(leader)) return;
         ConnectivityState state = channel.getState(true);
-        // Only a previously established connection counts, because a firewall may refuse connections on behalf of the
-        // leader's host.
+        // Probe only if the connection was established before; otherwise a refusal may come from a firewall rather than
+        // from the leader's host.
         if (wasReady && state != ConnectivityState.READY) {
             Thread.ofVirtual().name("kelp-leader-probe").start(() -> confirm(leader));
         }
         if (state == ConnectivityState.SHUTDOWN) {
-            // After a connection failure, other callers replace the channel.
+            // Another caller replaced the channel after a connection failure, so watch the new channel.
             ManagedChannel next = channel(leader);
             if (next != channel) observe(leader, next, false);
             return;
@@ -97,7 +98,8 @@ final class LeaderProbe implements AutoCloseable {
 
     private void confirm(Followed leader) {
         try {
-            // When a process exits, its connections may break just before its port closes.
+            // Try several times, because an exiting process may drop its connections just before its listening port
+            // closes.
             for (int attempt = 0; attempt < ATTEMPTS && isFollowed(leader); attempt++) {
                 if (refusesConnections(MasterMember.of(leader.leader).address())) {
                     onProcessGone.accept(leader);

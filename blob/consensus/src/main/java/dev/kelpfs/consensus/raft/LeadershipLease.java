@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param <M> the master id type
  */
 public final class LeadershipLease<M> {
-    /** Fraction of the timeout that is used, to allow for clock drift between hosts. */
+    /** Fraction of the election timeout that the lease covers. The rest is a margin for clock drift between hosts. */
     private static final double CLOCK_SAFETY = 0.9;
 
     private record Response(long term, long sentNanos) {}
@@ -48,15 +48,15 @@ public final class LeadershipLease<M> {
     }
 
     /**
-     * Returns the time since the last message that the follower acknowledged in this term was sent, or empty if there
-     * is none.
+     * Returns the age of the latest message that the follower acknowledged in this term, measured from when it was
+     * sent. Returns empty if the follower has not acknowledged any.
      */
     Optional<Duration> silence(M follower, long term) {
         Response last = responses.get(follower);
         return last == null || last.term != term ? Optional.empty() : Optional.of(ticker.since(last.sentNanos));
     }
 
-    /** Returns the followers that have ever responded, most recent first. */
+    /** Returns the followers that have ever responded, ordered by their latest response, most recent first. */
     List<M> latestFirst(Collection<M> followers) {
         return followers.stream()
                 .filter(responses::containsKey)
@@ -65,7 +65,10 @@ public final class LeadershipLease<M> {
                 .toList();
     }
 
-    /** Returns whether a majority of the members, including the leader, still supports the leader of this term. */
+    /**
+     * Returns whether the lease is valid: a majority of the members, counting the leader, has acknowledged a recent
+     * enough message in this term.
+     */
     public boolean isValid(M leader, Collection<M> members, long term) {
         long now = ticker.nanos();
         int supporters = 0;

@@ -40,8 +40,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class MasterStateMachine extends BaseStateMachine {
     /**
-     * Snapshot bytes worth writing per log entry that the next start avoids replaying. With a million volumes, a
-     * snapshot is about 20 MB.
+     * Snapshot bytes that are worth writing to avoid replaying one log entry at startup. Determines when a snapshot is
+     * due. With a million volumes, a snapshot is about 20 MB.
      */
     private static final long SNAPSHOT_BYTES_PER_ENTRY = 16 << 10;
     /** Signals to the library that no snapshot was taken. */
@@ -57,13 +57,13 @@ final class MasterStateMachine extends BaseStateMachine {
     @GuardedBy("guard")
     private MasterState state = new MasterState();
     /**
-     * Cached because the library queries it for every message, and its own storage lists the directory each time until
-     * a snapshot exists.
+     * The latest snapshot. Cached because the Raft library queries it for every message, and the library's storage
+     * lists the directory on each query until a snapshot exists.
      */
     private volatile @Nullable SingleFileSnapshotInfo latestSnapshot;
     /**
      * Set when an entry cannot be applied, such as a command from a newer release. No later entry is applied, because
-     * the state would diverge from other masters. Confined to the library's thread.
+     * the state would diverge from that of other masters. Confined to the Raft library's apply thread.
      */
     private boolean applyFailed;
 
@@ -183,8 +183,8 @@ final class MasterStateMachine extends BaseStateMachine {
     }
 
     /**
-     * Takes a snapshot if one is due. The library calls this after every entry once enough have accumulated; see
-     * {@link RaftProperties}.
+     * Takes a snapshot if one is due. Once the entry threshold in {@link RaftProperties} is reached, the Raft library
+     * calls this after every entry.
      */
     @Override
     public long takeSnapshot() throws IOException {

@@ -25,17 +25,23 @@ import org.slf4j.LoggerFactory;
 public final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
     /**
-     * Delay before appending an empty entry to nudge a slow change, because the library often stalls mid-change until
-     * another entry arrives. The delay doubles each time, up to {@link #MAX_EMPTY_ENTRY_DELAY}.
+     * Initial delay before appending a no-op entry during a slow membership change, because the Raft library often
+     * stalls mid-change until another entry arrives. The delay doubles each time, up to {@link #MAX_EMPTY_ENTRY_DELAY}.
      */
     private static final Duration EMPTY_ENTRY_DELAY = Duration.ofMillis(50);
 
     private static final Duration MAX_EMPTY_ENTRY_DELAY = Duration.ofSeconds(1);
-    /** Maximum number of such empty entries. By then the quorum must be lost, and more would only fill the log. */
+    /**
+     * Maximum number of no-op entries per membership change. If the change is still pending after this many, the quorum
+     * is presumably lost and more entries would only fill the log.
+     */
     private static final int MAX_EMPTY_ENTRIES = 60;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(3);
-    /** Maximum number of polls for an idle log, because clients may write continuously. */
+    /**
+     * Maximum number of polls while waiting for the log to become idle, which may never happen if clients write
+     * continuously.
+     */
     private static final int MAX_POLLS = 50;
 
     private final RaftServer server;
@@ -124,8 +130,9 @@ public final class Membership {
     }
 
     /**
-     * Waits until the log is idle. The library appends a commit index entry shortly after each commit. If that happens
-     * after the successor has been instructed to start an election, its log is behind and it gets no votes.
+     * Waits until the log is idle before a leadership transfer. The Raft library appends a commit index entry shortly
+     * after each commit. If that happens after the successor has started its election, the successor's log is behind
+     * and it gets no votes.
      */
     private void awaitIdleLog() throws IOException {
         RaftServer.Division division = server.getDivision(group);

@@ -88,14 +88,18 @@ public final class RaftLog implements StateLog {
 
     @GuardedBy("lock")
     private boolean changed;
-    /** Called by the watcher thread, and once by the thread that adds a listener. */
+    /**
+     * Leadership listeners. Each is called once on the thread that registers it, and afterwards on the watcher thread.
+     */
     @GuardedBy("listeners")
     private final List<Consumer<Leadership>> listeners = new ArrayList<>();
-    /** The last leader whose process exited. The library keeps reporting it until the next election. */
+    /**
+     * The last leader whose process exited. The Raft library keeps reporting it as the leader until the next election.
+     */
     private volatile @Nullable Lost lost;
     /** The reason that nothing can be committed any more, or empty if the log is healthy. */
     private volatile String failure = "";
-    /** The term of the last known leader, or 0 before the first. */
+    /** The term of the last known leader, or 0 if no leader has been seen yet. */
     @GuardedBy("listeners")
     private long leaderTerm;
     /** The leadership last published to listeners. Written only while holding {@link #listeners}. */
@@ -175,9 +179,9 @@ public final class RaftLog implements StateLog {
     }
 
     /**
-     * Warms up the write path. The library fills a buffer byte by byte when it opens its first log segment, which takes
-     * about 100 ms in a cold JVM and would usually happen during a leader change. Proposing a few commands that get
-     * rejected, once startup has finished, also speeds up the first real one.
+     * Warms up the write path. The Raft library fills a buffer byte by byte when it opens its first log segment, which
+     * takes about 100 ms in a cold JVM and would otherwise happen during a leader change. After startup, a follower
+     * also proposes a few no-op commands; they are rejected, but make the first real proposal faster.
      */
     private void warmUp() {
         try {
@@ -269,8 +273,8 @@ public final class RaftLog implements StateLog {
     }
 
     /**
-     * Returns the voting members, plus the previous ones during a membership change. A master that is not in this list
-     * cannot rejoin automatically.
+     * Returns the voting members, including those of the old configuration during a membership change. A master that is
+     * not in this list cannot rejoin automatically.
      */
     public List<MasterMember> membersBeforeAndAfter() {
         RaftConfiguration now = division.getRaftConf();
@@ -285,7 +289,7 @@ public final class RaftLog implements StateLog {
         return settings.self();
     }
 
-    /** Returns the other members that have responded, most recent first. */
+    /** Returns the other members that have responded, ordered by their latest response, most recent first. */
     public List<MasterMember> others() {
         List<RaftPeerId> others =
                 voters().stream().filter(id -> !id.equals(settings.self().id())).toList();
@@ -355,7 +359,7 @@ public final class RaftLog implements StateLog {
      */
     private boolean publish(Leadership now) {
         synchronized (listeners) {
-            // Failure is terminal, so ignore a stale result that was read before it.
+            // The failed state is terminal, so ignore any leadership value that was read before the failure.
             if (now.equals(leadership) || leadership instanceof Leadership.Failed) return false;
             leadership = now;
             noteLeader(now);
@@ -365,8 +369,8 @@ public final class RaftLog implements StateLog {
     }
 
     /**
-     * Records the current leader. If the previous one was replaced without its process exiting, it was slow or its host
-     * was lost.
+     * Records the current leader. If the previous leader was replaced without a detected process exit, it may just have
+     * been slow, so the change is counted toward the election delay.
      */
     @GuardedBy("listeners")
     private void noteLeader(Leadership now) {
@@ -404,8 +408,8 @@ public final class RaftLog implements StateLog {
     }
 
     /**
-     * Returns whether the leader was recently detected as dead. If no election followed, it is probably alive and
-     * merely refused one connection.
+     * Returns whether the leader was recently detected as dead. The detection expires: if no election follows, the
+     * leader is probably alive and merely refused one connection.
      */
     private boolean isLost(LeaderProbe.Followed leader) {
         Lost last = lost;
@@ -455,7 +459,7 @@ public final class RaftLog implements StateLog {
                     reason = other.address() + ": " + transferFailure.getMessage();
                 }
             }
-            // Retry if the term has changed, which means that the chosen master lost its election and this one was
+            // Retry if the term has changed, which means that the successor lost its election and this master was
             // re-elected.
         } while (division.getInfo().getCurrentTerm() != term
                 && ticker.since(startNanos).compareTo(TRANSFER_TIMEOUT) < 0);

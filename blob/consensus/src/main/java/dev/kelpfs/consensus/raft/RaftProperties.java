@@ -21,18 +21,19 @@ final class RaftProperties {
     private static final int RETAINED_ENTRIES = 64;
     /** Minimum number of entries to purge at a time. */
     private static final int MIN_PURGED = 32;
-    /** The maximum command size, plus headroom for the library's overhead. */
+    /** Maximum log entry size: the maximum command size plus headroom for the Raft library's framing. */
     private static final int MAX_ENTRY_BYTES = StateLog.MAX_COMMAND_BYTES + (64 << 10);
-    /** Buffer bytes that the library needs in addition to an entry. */
+    /** Per-entry overhead in the Raft library's write buffer, in bytes. */
     private static final int ENTRY_OVERHEAD_BYTES = 8;
     /**
-     * Log segment size. Only whole segments are purged after a snapshot, and every startup reads the remaining ones.
+     * Log segment size. Kept small because only whole segments are purged after a snapshot, and every startup reads all
+     * remaining segments.
      */
     private static final String SEGMENT = "8KB";
 
     /**
-     * Minimum election timeout for a master that is probably the only member. It leaves time for others to respond,
-     * because members may have been added since the cluster was created.
+     * Minimum first election timeout for a master that is probably the only member. It still leaves time for other
+     * masters to respond, in case members were added after the cluster was created.
      */
     private static final Duration ALONE_TIMEOUT = Duration.ofMillis(100);
 
@@ -49,8 +50,8 @@ final class RaftProperties {
                 properties, time(settings.election().min()));
         RaftServerConfigKeys.Rpc.setTimeoutMax(
                 properties, time(settings.election().max()));
-        // Until there is a leader, this timeout also bounds the wait for votes. If it were too short for a response,
-        // elections would never end.
+        // Until there is a leader, this timeout also bounds the wait for votes, so it must be longer than a round trip
+        // or no election could succeed.
         boolean alone = settings.alone();
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(
                 properties, time(alone ? ALONE_TIMEOUT : settings.election().min()));
@@ -60,7 +61,8 @@ final class RaftProperties {
                         alone
                                 ? ALONE_TIMEOUT.plus(ALONE_TIMEOUT)
                                 : settings.election().max()));
-        // Otherwise the library permanently closes its server after a one-minute pause, such as a host suspend.
+        // Disable the pause threshold: by default the library permanently closes its server after a one-minute pause,
+        // such as a host suspend.
         RaftServerConfigKeys.setCloseThreshold(properties, NEVER);
         RaftServerConfigKeys.LeaderElection.setPreVote(properties, true);
         RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(properties, true);

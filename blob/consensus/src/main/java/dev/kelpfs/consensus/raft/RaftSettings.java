@@ -42,7 +42,7 @@ public record RaftSettings(
      *     so that one or two calls may be late
      */
     public record ElectionTimeout(Duration min, Duration max, Duration heartbeat) {
-        /** SeaweedFS's heartbeat interval, used if the timeout allows it. */
+        /** The default heartbeat interval, as in SeaweedFS. It is shortened if the election timeout requires that. */
         private static final Duration HEARTBEAT = Duration.ofMillis(300);
 
         /** The default, which replaces a dead leader within about a second. */
@@ -63,7 +63,10 @@ public record RaftSettings(
             if (heartbeat.compareTo(limit) > 0) heartbeat = limit;
         }
 
-        /** Returns the range from the given time to twice that time, which is how SeaweedFS interprets its flag. */
+        /**
+         * Returns a timeout range from {@code min} to twice {@code min}, which is how SeaweedFS interprets its election
+         * timeout flag.
+         */
         public static ElectionTimeout from(Duration min) {
             return new ElectionTimeout(min, min.plus(min), HEARTBEAT);
         }

@@ -16,16 +16,19 @@ import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC service that receives Raft messages from other masters, rejecting them while this master has no Raft server.
- * It uses dedicated threads, because virtual threads busy with thousands of servers would delay heartbeats until
- * another leader is elected. Thread-safe.
+ * The gRPC service that receives Raft messages from other masters. Messages are rejected until this master has a Raft
+ * server. They are handled on dedicated platform threads, because load from thousands of volume servers could starve
+ * virtual threads and delay heartbeats long enough to trigger an election. Thread-safe.
  */
 public final class RaftTransportService extends RaftTransportImplBase {
     /** Methods that may run on the event loop. */
     public static final Set<String> NON_BLOCKING =
             Set.of(RaftTransportGrpc.getExchangeMethod().getFullMethodName());
 
-    /** Each master sends one or two messages at a time, and retries those that time out. */
+    /**
+     * Maximum number of handler threads. A small pool is enough: each master sends only one or two messages at a time,
+     * plus retries after a timeout.
+     */
     private static final int MAX_THREADS = 32;
 
     private static final int IDLE_SECONDS = 60;

@@ -24,7 +24,8 @@ final class ReplicationProgress {
     /**
      * Returns the progress of all voting members, in configuration order.
      *
-     * @param lease supplies the last response times; the library's own times include election delays
+     * @param lease supplies the last response times, because the Raft library's own values are skewed by election
+     *     delays
      * @param heartbeat the maximum interval between a leader's calls to a follower
      */
     static List<MemberProgress> of(
@@ -49,7 +50,10 @@ final class ReplicationProgress {
 
     private record Follower(long behind, Duration silent) {}
 
-    /** Returns the leader's view of its followers. The library's two follower lists are in the same order. */
+    /**
+     * Returns the leader's view of its followers. Relies on the Raft library listing follower infos and match indexes
+     * in the same order.
+     */
     private static Map<RaftPeerId, Follower> followers(RaftServer.Division division, DivisionInfo info) {
         RoleInfoProto role = info.getRoleInfoProto();
         long[] matchIndexes = info.getFollowerMatchIndices();

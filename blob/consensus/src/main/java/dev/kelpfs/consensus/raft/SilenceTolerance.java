@@ -25,9 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays elections by the {@link ElectionDelay}, since the Raft library's timeouts are fixed. A follower replays a
- * silent leader's last heartbeat to itself, which is safe because Raft tolerates duplicated and delayed messages. A
- * leader treats a follower with a call in flight as responsive. Thread-safe.
+ * Extends the election timeout by the {@link ElectionDelay}, since the Raft library's timeouts are fixed. On a
+ * follower, it replays the last heartbeat locally while the leader is silent, which is safe because Raft tolerates
+ * duplicated and delayed messages. On a leader, it treats a follower with a call in flight as responsive. Thread-safe.
  */
 final class SilenceTolerance implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SilenceTolerance.class);
@@ -36,7 +36,7 @@ final class SilenceTolerance implements AutoCloseable {
     private final Duration heartbeat;
     private final AtomicReference<ElectionDelay> delay = new AtomicReference<>(ElectionDelay.NONE);
     private final Map<RaftPeerId, FollowerState> followers = new ConcurrentHashMap<>();
-    /** A platform thread, so that busy virtual threads cannot starve it. */
+    /** The timer thread. It is a platform thread, so that busy virtual threads cannot starve it. */
     private final Thread thread =
             Thread.ofPlatform().daemon().name("kelp-raft-silence").unstarted(this::run);
 
@@ -66,7 +66,7 @@ final class SilenceTolerance implements AutoCloseable {
     }
 
     /**
-     * Creates the tolerance.
+     * Creates an instance with no initial delay.
      *
      * @param heartbeat the maximum interval between a leader's calls to a follower
      */
@@ -88,8 +88,8 @@ final class SilenceTolerance implements AutoCloseable {
 
     /** Registers a follower when this master becomes the leader. */
     void addFollower(FollowerInfo follower) {
-        // Otherwise the library sends an empty heartbeat first, and waits for the response before sending the term's
-        // first entry.
+        // Mark the follower as responsive. Otherwise the library sends an empty heartbeat and waits for its response
+        // before sending the term's first entry.
         follower.updateLastRpcResponseTime();
         followers.put(follower.getId(), new FollowerState(follower, ticker.nanos()));
     }
@@ -113,7 +113,7 @@ final class SilenceTolerance implements AutoCloseable {
         change(before -> before.afterChange(ticker.nanos()));
     }
 
-    /** Records that the leader's process has exited, so there is no reason to delay. */
+    /** Records that the leader's process has exited, so that the next election is not delayed. */
     void leaderIsGone() {
         lastHeartbeat = null;
     }
@@ -175,7 +175,7 @@ final class SilenceTolerance implements AutoCloseable {
         thread.interrupt();
     }
 
-    /** Records messages from the leader. */
+    /** A Raft server wrapper that records the last message from the leader. */
     private final class Watched implements RaftServerProtocol {
         private final RaftServerProtocol delegate;
 

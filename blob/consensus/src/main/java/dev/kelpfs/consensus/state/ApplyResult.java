@@ -1,6 +1,9 @@
 package dev.kelpfs.consensus.state;
 
-/** The result of applying one command. No variant is an error, and all masters compute the same result. */
+/**
+ * The result of applying one command. Every variant is a normal, deterministic outcome: all masters compute the same
+ * result.
+ */
 public sealed interface ApplyResult {
     /** The cluster's id, set by this command or an earlier one. */
     record Founded(String clusterId) implements ApplyResult {}
@@ -17,7 +20,7 @@ public sealed interface ApplyResult {
     /** The change was applied to the list of removed masters. */
     record MastersChanged() implements ApplyResult {}
 
-    /** The administrator's repair instructions were applied. */
+    /** The administrator's changes to the repair settings were applied. */
     record RepairsUpdated() implements ApplyResult {}
 
     /** The command is invalid in the current state and changed nothing. */

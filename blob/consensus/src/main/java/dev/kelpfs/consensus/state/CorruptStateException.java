@@ -8,8 +8,6 @@ public final class CorruptStateException extends IOException {
     private static final long serialVersionUID = 1L;
 
     public CorruptStateException(Path file, long offset, String reason) {
-        super(file + " is corrupt at offset " + offset + ": " + reason
-                + "; the master will not start, because it could allocate duplicate ids. Restore the file, or move"
-                + " the directory away: a new cluster then adopts the volumes and skips far past all ids that it sees");
+        super(file + " is corrupt at offset " + offset + ": " + reason + "; the master will not start, because it could allocate duplicate ids. Restore the file, or move" + " the directory away; a new cluster will then adopt the volumes and allocate ids well above the" + " existing ones");
     }
 }

@@ -7,16 +7,19 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The metadata stores that filers have served, including those with no running filer, whose files still have data in
- * the cluster. Stores are identified by signature, so a filer may change its address and group. Guarded by the same
- * lock as {@link MasterState}.
+ * Registry of the metadata stores that filers have served. A store stays registered even if no filer is running for it,
+ * because its files still have data in the cluster. Stores are identified by signature, so a filer may change its
+ * address and group. Guarded by the same lock as {@link MasterState}.
  */
 public final class FilerRegistry {
     private final NavigableMap<String, RegisteredFiler> filers = new TreeMap<>();
 
     FilerRegistry() {}
 
-    /** Returns one entry per store, plus one per group whose filers do not report a store. */
+    /**
+     * Returns one entry per metadata store, plus one entry for each filer group whose filers do not report a store
+     * signature.
+     */
     public Collection<RegisteredFiler> all() {
         return Collections.unmodifiableCollection(filers.values());
     }

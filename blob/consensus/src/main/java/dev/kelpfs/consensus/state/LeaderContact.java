@@ -3,11 +3,11 @@ package dev.kelpfs.consensus.state;
 import java.time.Duration;
 import java.util.Optional;
 
-/** A master's responsiveness to the leader. */
+/** How responsive a master is, as seen by the leader. */
 public enum LeaderContact {
     LEADS("leader"),
     OK("ok"),
-    /** Missed five heartbeats: it has just crashed, is paused, or has poor connectivity. */
+    /** The master has missed five heartbeats; it may have just crashed, be paused, or have poor connectivity. */
     LATE("late"),
     SILENT("not responding"),
     /** Unknown, because this master is not the leader. */

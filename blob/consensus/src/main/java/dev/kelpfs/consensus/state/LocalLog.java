@@ -54,8 +54,9 @@ public final class LocalLog implements StateLog {
     private final MasterState state;
 
     /**
-     * Written while holding both {@link #listeners}, so that listeners see changes in order, and {@link #queue}, so
-     * that no command is queued after the log has failed or closed. Failure is terminal.
+     * The current role. Writes hold the {@link #listeners} lock, so that listeners see changes in order, and the
+     * {@link #queue} lock, so that no command is queued after the log has failed or closed. The failed state is
+     * terminal.
      */
     private volatile Leadership leadership = new Leadership.Leading(TERM);
 
@@ -114,7 +115,10 @@ public final class LocalLog implements StateLog {
         SingleMasterFiles.delete(disk, directory);
     }
 
-    /** Returns whether a torn write was truncated from the end of the log. It may have held the last id reservation. */
+    /**
+     * Returns whether a torn write was truncated from the end of the log. The lost data may have included the last id
+     * reservation.
+     */
     public boolean tailTruncated() {
         return tailTruncated;
     }
@@ -230,7 +234,7 @@ public final class LocalLog implements StateLog {
     /**
      * Stops accepting commands.
      *
-     * @return the queued commands, if they are to be dropped
+     * @return the commands removed from the queue if {@code dropQueued} is true, otherwise an empty list
      */
     private List<Proposal> stopAccepting(String reason, boolean dropQueued) {
         List<Proposal> waiting = new ArrayList<>();
@@ -264,7 +268,8 @@ public final class LocalLog implements StateLog {
         stopAccepting("this master is shutting down", false);
         while (writer.isAlive()) {
             try {
-                // Both steps use a timeout, because the writer may have failed and stopped draining the queue.
+                // Use timeouts for both the offer and the join, because the writer may have failed and stopped draining
+                // the queue.
                 boolean queued = queue.contains(CLOSE) || queue.offer(CLOSE, 1, TimeUnit.SECONDS);
                 if (queued) writer.join(Duration.ofSeconds(1));
             } catch (InterruptedException again) {

@@ -31,7 +31,10 @@ final class LogFile implements Closeable {
     private static final long MAGIC = 0x4B454C504D4C4F47L;
     private static final int VERSION = 1;
     private static final int CRC_AT = 20;
-    /** Maximum log size that is read. Kelp never writes a log this large, because it takes a snapshot long before. */
+    /**
+     * Maximum size of a log file that can be read. A valid log never gets this large, because it is compacted into a
+     * snapshot long before.
+     */
     private static final long MAX_BYTES = 1L << 30;
 
     private final DiskFile file;
@@ -153,7 +156,7 @@ final class LogFile implements Closeable {
         long size = file.size();
         if (size > MAX_BYTES)
             throw new CorruptStateException(
-                    path, MAX_BYTES, "its size of " + size + " bytes exceeds the maximum ever written");
+                    path, MAX_BYTES, "its size of " + size + " bytes exceeds the maximum for a valid state file");
         ByteBuffer content = ByteBuffer.allocate((int) size);
         while (content.hasRemaining()) {
             if (file.read(content, content.position()) < 0)

@@ -12,8 +12,8 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * The masters' deterministic state machine. It uses no clock, randomness or I/O; the proposer puts such values in the
- * command. Not thread-safe; the owning log synchronizes access.
+ * The masters' deterministic state machine. It uses no clock, randomness or I/O; the proposer puts timestamps and
+ * random values in the command. Not thread-safe; the owning log synchronizes access.
  *
  * <p>Invariants: the cluster id is set once. {@code highestKey} and {@code highestVolumeId} never decrease, and no
  * reserved range ever extends past them.
@@ -35,8 +35,8 @@ public final class MasterState {
     public static final long MAX_VOLUME_ID = 0xffff_fffeL;
 
     /**
-     * Maximum size of the list of removed masters, which is kept forever. Administrators never remove this many
-     * manually.
+     * Maximum number of removed masters to remember. Entries never expire, but manual removals do not come close to
+     * this limit.
      */
     private static final int MAX_REMOVED_MASTERS = 1000;
 
@@ -95,7 +95,7 @@ public final class MasterState {
             case CHANGE_REGISTRY -> change(command.getChangeRegistry());
             case CHANGE_MASTERS -> change(command.getChangeMasters());
             case INSTRUCT_REPAIRS -> instruct(command.getInstructRepairs());
-            // Newer releases only add change types under a higher version, so this command is empty.
+            // New change types always come with a version bump, so an unset change means an empty command.
             case CHANGE_NOT_SET -> new ApplyResult.Rejected("the command is empty");
         };
         appliedIndex = index;

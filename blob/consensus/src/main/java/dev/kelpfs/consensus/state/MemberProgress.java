@@ -8,10 +8,10 @@ import java.util.OptionalLong;
 /**
  * One master's replication progress, as seen by this master.
  *
- * @param isLeader whether it is the leader
- * @param contact its responsiveness to the leader
- * @param entriesBehind the number of log entries that it may be missing; known only to the leader
- * @param silentFor the time since its last response; known only to the leader, and empty for the leader itself
+ * @param isLeader whether the member is the leader
+ * @param contact whether the member is responding to the leader
+ * @param entriesBehind the member's maximum replication lag, in log entries; known only to the leader
+ * @param silentFor the time since the member's last response; known only to the leader, and empty for the leader itself
  */
 public record MemberProgress(
         ServerAddress address,

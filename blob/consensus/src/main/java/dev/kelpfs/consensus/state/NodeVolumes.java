@@ -29,7 +29,7 @@ final class NodeVolumes<T> {
     /** Sorted node ids by volume id; the inverse of {@link #byNode}. */
     private final VolumeMap<List<String>> holders = new VolumeMap<>();
 
-    /** Expands the stored value for a node and volume into its full form. */
+    /** Rebuilds the full record from a node id, a volume id and the compact stored value. */
     @FunctionalInterface
     interface Expander<T, F> {
         F of(String nodeId, int volumeId, T held);

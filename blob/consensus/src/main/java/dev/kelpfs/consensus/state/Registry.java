@@ -21,24 +21,24 @@ import java.util.TreeMap;
  */
 public final class Registry {
     /**
-     * Maximum size of the intern table. With more distinct values, for example with very many collections, some are
-     * duplicated.
+     * Maximum size of the intern table. Beyond this limit, for example with very many collections, equal values may be
+     * stored more than once.
      */
     private static final int MAX_SHARED = 10_000;
 
     private final NavigableMap<String, RegisteredNode> nodes = new TreeMap<>();
-    /** Replicas with their node and volume ids cleared, so that most share the same few objects. */
+    /** Replica records, stored without node and volume ids so that they can be interned. */
     private final NodeVolumes<RegisteredReplica> replicas = new NodeVolumes<>();
     /** Intern table for the values in {@link #replicas}. */
     private final Map<RegisteredReplica, RegisteredReplica> shared = new HashMap<>();
-    /** Each entry has at least one shard. */
+    /** EC shards by node and volume. Every entry contains at least one shard. */
     private final NodeVolumes<RegisteredShards> shards = new NodeVolumes<>();
-    /** Volumes whose files a node has but does not serve, indexed from the nodes' reports. */
+    /** Volumes that are on a node's disks but not being served, as reported by the node. */
     private final NodeVolumes<Boolean> unserved = new NodeVolumes<>();
     /** Volumes that a node no longer reports, although they were not deleted. */
     private final NodeVolumes<MissingVolume> missing = new NodeVolumes<>();
 
-    /** Per node, the sequence number of the last change to its entry, replicas or shards. */
+    /** Maps each node id to the sequence number of the last change to that node's entry, replicas or shards. */
     private final Map<String, Long> changes = new HashMap<>();
 
     private long lastChange;
@@ -53,7 +53,7 @@ public final class Registry {
 
     Registry() {}
 
-    /** Returns a copy of the nodes that are up, with their change numbers. */
+    /** Returns a snapshot of the live nodes, each with the sequence number of its last change. */
     public UpNodes upNodes() {
         Map<String, Long> up = new TreeMap<>();
         for (RegisteredNode node : nodes.values()) {
@@ -124,7 +124,7 @@ public final class Registry {
         return shards.holders(volumeId);
     }
 
-    /** Returns the ids of the nodes that have a volume's files but do not serve it. */
+    /** Returns the ids of the nodes that have the volume on disk but are not serving it. */
     public Collection<String> unservedOn(int volumeId) {
         return unserved.holders(volumeId);
     }

@@ -46,7 +46,7 @@ public record SeaweedState(String clusterId, long highestVolumeId) {
         }
     }
 
-    /** Lazy holder, because the mapper is expensive to create and few masters ever find such state. */
+    /** Lazy holder: the mapper is expensive to create and only needed when migrating from SeaweedFS. */
     private static final class Json {
         static final ObjectMapper MAPPER = new ObjectMapper();
     }
@@ -71,7 +71,7 @@ public record SeaweedState(String clusterId, long highestVolumeId) {
         return state;
     }
 
-    /** Merges a later state: the cluster id is set once, and the volume id only increases. */
+    /** Merges in a later state, keeping the first cluster id and the highest volume id. */
     private SeaweedState with(SeaweedState later) {
         return new SeaweedState(
                 clusterId.isEmpty() ? later.clusterId : clusterId, Math.max(highestVolumeId, later.highestVolumeId));

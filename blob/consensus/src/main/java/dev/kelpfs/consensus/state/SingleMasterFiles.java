@@ -43,9 +43,9 @@ final class SingleMasterFiles implements Closeable {
     }
 
     /**
-     * Reads the state, or creates an empty one.
+     * Loads the state from disk, or creates an empty state.
      *
-     * @param lock the directory lock; closed with the files, but not if this method fails
+     * @param lock the directory lock; released when the files are closed, but left held if this method fails
      */
     static Loaded open(Disk disk, Path directory, DiskLock lock) throws IOException {
         Path logPath = directory.resolve(LOG);
@@ -81,8 +81,8 @@ final class SingleMasterFiles implements Closeable {
         for (LogBatch batch : opened.batches()) {
             long index = batch.firstIndex();
             for (MasterCommand command : batch.commands()) {
-                // After a crash between writing a snapshot and the new log, the old log has commands that the snapshot
-                // already includes.
+                // Skip commands that the snapshot already includes. They remain in the log after a crash during
+                // compaction.
                 if (index > state.appliedIndex()) state.apply(index, command);
                 index++;
             }

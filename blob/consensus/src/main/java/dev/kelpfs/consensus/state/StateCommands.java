@@ -17,7 +17,7 @@ import dev.kelpfs.wire.kelp.ReserveVolumeIds;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates commands in the version that this release writes. */
+/** Factory methods for state machine commands, each tagged with the required format version. */
 public final class StateCommands {
     /**
      * Maximum number of nodes, replicas and EC volumes per command. Even with the longest names, such a command stays
@@ -68,8 +68,8 @@ public final class StateCommands {
     }
 
     /**
-     * Splits a registry change into commands that fit in the log, in the same order in which the parts of a single
-     * command are applied.
+     * Splits a registry change into commands that fit the log's size limit, preserving the order in which the parts are
+     * applied.
      */
     public static List<MasterCommand> splitRegistryChange(ChangeRegistry change) {
         int items = change.getNodesCount()
@@ -128,9 +128,7 @@ public final class StateCommands {
                 ChangeMasters.newBuilder().addTakenOut(master.http()).build());
     }
 
-    /**
-     * Returns a command recording that an administrator is adding this master, whether or not it was removed before.
-     */
+    /** Returns a command recording that an administrator added this master, which clears any earlier removal. */
     public static MasterCommand masterAdded(ServerAddress master) {
         return changeMasters(ChangeMasters.newBuilder().addLetIn(master.http()).build());
     }

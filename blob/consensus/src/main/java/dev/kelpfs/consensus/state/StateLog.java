@@ -16,7 +16,7 @@ import java.util.function.Function;
  * back.
  */
 public interface StateLog extends AutoCloseable {
-    /** Maximum command size. The largest registry change, with some ten thousand volumes, is far smaller. */
+    /** Maximum command size. Even the largest registry change, about ten thousand volumes, is far smaller. */
     int MAX_COMMAND_BYTES = 4 << 20;
 
     /**

@@ -44,7 +44,7 @@ public final class StateReplay {
         return commands;
     }
 
-    /** Returns whether two snapshots have the same content, regardless of the commands that produced them. */
+    /** Returns whether two snapshots are equal, ignoring their applied index. */
     public static boolean isSame(MasterSnapshot one, MasterSnapshot other) {
         return one.toBuilder()
                 .clearAppliedIndex()

@@ -98,7 +98,7 @@ class BootstrapRuleTest {
     void reportsMissingMastersAndSuggestsBootstrapOption() {
         assertThat(reason(next(fresh(A), fresh(C))))
                 .contains("missing [" + B.http() + "]")
-                .contains("A majority is up, 2 of 3")
+                .contains("A majority is up (2 of 3)")
                 .contains("restart one of the running masters with -raftBootstrap")
                 .contains("never belonged to a cluster");
         assertThat(reason(next(fresh(A))))

@@ -4,13 +4,13 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.master.topology.NodeLocation;
 import java.util.List;
 
-/** The result of an assignment. Exceptions indicate bugs only. */
+/** The result of an assignment. Expected failures are returned as outcomes; an exception indicates a bug. */
 public sealed interface AssignOutcome {
     /**
      * A successful assignment.
      *
-     * @param count the number of consecutive keys, starting with that of {@code first}
-     * @param locations the servers that hold the volume, at least one
+     * @param count the number of consecutive keys, starting at the key of {@code first}
+     * @param locations the servers that hold the volume; never empty
      */
     record Assigned(FileId first, long count, List<NodeLocation> locations) implements AssignOutcome {}
 
@@ -21,7 +21,7 @@ public sealed interface AssignOutcome {
      */
     record RetryLater(String reason, int afterSeconds) implements AssignOutcome {}
 
-    /** This master may no longer be the leader. Another one may be able to assign shortly. */
+    /** This master may no longer be the leader. A retry may succeed on the new leader. */
     record NotLeading() implements AssignOutcome {}
 
     /** The requested data center does not exist. */
@@ -30,8 +30,8 @@ public sealed interface AssignOutcome {
     /**
      * The known servers cannot satisfy the request.
      *
-     * @param reason what is missing and what to do
-     * @param noServers true if no volume server is connected, which is an outage and not a lack of capacity
+     * @param reason the cause and the remedy
+     * @param noServers true if no volume server is connected, which indicates an outage rather than a lack of capacity
      */
     record Rejected(String reason, boolean noServers) implements AssignOutcome {
         public Rejected(String reason) {

@@ -5,18 +5,18 @@ import dev.kelpfs.master.growth.Growth;
 import java.time.Duration;
 
 /**
- * Decides whether an assignment waits, and its outcome if not. Has no side effects. Source: docs/protocol/master.md,
- * Assigning file ids.
+ * Decides whether an assign request should keep waiting and, if not, how to respond. Has no side effects. Source:
+ * docs/protocol/master.md, Assigning file ids.
  *
- * <p>While the leader is new, missing servers may still connect, so requests wait for them. Later, requests fail
- * immediately with a description of what the topology lacks. Requests always wait for volumes that are being created. A
- * leader with no servers at all was probably started together with them, which can be slow on a busy host, so it is
- * considered new for longer.
+ * <p>Shortly after an election, missing servers may still connect, so requests wait for them. After this grace period,
+ * requests fail immediately with a description of what the topology lacks. Requests always wait for volumes that are
+ * being created. The grace period is longer while no server has connected, because the whole cluster is probably still
+ * starting, which can be slow on a busy host.
  *
  * @param maxWait the timeout for any wait
  * @param maxServerWait the timeout when waiting for servers
- * @param newLeaderAge how long after an election servers may still be missing
- * @param firstServerAge like {@code newLeaderAge}, but while no server has connected
+ * @param newLeaderAge the grace period after an election
+ * @param firstServerAge the grace period while no server has connected
  */
 public record AssignWaitPolicy(
         Duration maxWait, Duration maxServerWait, Duration newLeaderAge, Duration firstServerAge) {
@@ -37,7 +37,7 @@ public record AssignWaitPolicy(
         /** There is no writable volume, and automatic growth is disabled. */
         record GrowthDisabled(AssignOptions options) implements Situation {}
 
-        /** The known servers cannot hold such a volume. */
+        /** The known servers cannot satisfy the placement constraints. */
         record Impossible(AssignOptions options, String reason, boolean dataCenterKnown) implements Situation {}
 
         /** No known server has the requested disk type. */
@@ -55,9 +55,9 @@ public record AssignWaitPolicy(
         record Respond(AssignOutcome outcome) implements Step {}
 
         /**
-         * Check again after a change or this timeout.
+         * Re-evaluate the request after the next topology change, or after {@code maxWait}.
          *
-         * @param growAgain whether to discard the finished growth and start a new one
+         * @param growAgain whether to discard the finished growth operation and start a new one
          */
         record Wait(Duration maxWait, boolean growAgain) implements Step {}
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Assigns file ids, each consisting of a writable volume, a key and a cookie. Thread-safe. */
 public final class Assigner {
     private static final int MAX_WAITING = 1000;
-    /** Waiting requests recheck at least this often, in case a change was not signaled. */
+    /** Fallback poll interval for waiting requests, in case a change notification is missed. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     private final LiveTopology topology;
@@ -44,7 +44,7 @@ public final class Assigner {
      * @param leaderAge supplies how long this master has been the leader
      * @param mayAssign returns false while another master could be the leader; checked for every assignment, so it must
      *     not block
-     * @param placementRandom must be thread-safe
+     * @param placementRandom the random source for volume placement; must be thread-safe
      * @param random generates cookies, so it must be unpredictable
      * @param onFailure called for every request that could not be served, even after waiting
      */
@@ -120,7 +120,8 @@ public final class Assigner {
             Optional<AssignOutcome.Assigned> now = assignNow(options);
             if (now.isPresent()) return now.get();
             if (!mayAssign.getAsBoolean()) return new AssignOutcome.NotLeading();
-            // A growth with different constraints may not help this request, which then needs a separate one.
+            // Stop waiting on a growth operation with different placement constraints, since its volumes may not suit
+            // this request.
             if (growth != null && isIrrelevant(growth, options)) growth = null;
             if (growth == null && lacksWritableVolume(options)) growth = joinOrStartGrowth(options);
             Duration waited = ticker.since(arrived);
@@ -150,8 +151,8 @@ public final class Assigner {
     }
 
     /**
-     * Joins a growth in progress, or starts one if the servers allow it. Otherwise returns null, and {@link #situation}
-     * determines the reason.
+     * Joins the growth operation in progress, or starts one if a valid placement exists. Otherwise returns null, and
+     * {@link #situation} determines the reason.
      */
     private @Nullable Growth joinOrStartGrowth(AssignOptions options) {
         Optional<Growth> running = grower.findRunning(options.growth());
@@ -185,7 +186,7 @@ public final class Assigner {
                 new AssignWaitPolicy.Situation.Impossible(options, reason, isDataCenterKnown(options));
             case PlacementResult.NoSlots(var reason) -> new AssignWaitPolicy.Situation.NoSlots(options, reason);
             case PlacementResult.Unavailable(var reason) -> new AssignWaitPolicy.Situation.Unavailable(options, reason);
-            // A server has just connected. The next round starts the growth.
+            // A suitable server has just connected; the next iteration starts volume growth.
             case PlacementResult.Chosen _ ->
                 new AssignWaitPolicy.Situation.Growing(options, new Growth.Result.Running());
         };

@@ -55,7 +55,7 @@ public final class StripedRandom {
         return (int) ((Integer.toUnsignedLong(bits()) * bound) >>> Integer.SIZE);
     }
 
-    @SuppressWarnings("ByteBufferBackingArray") // The buffer comes from ByteBuffer.allocate.
+    @SuppressWarnings("ByteBufferBackingArray") // Safe: ByteBuffer.allocate always returns an array-backed buffer.
     private void refill(ByteBuffer bytes) {
         bytes.clear();
         synchronized (source) {

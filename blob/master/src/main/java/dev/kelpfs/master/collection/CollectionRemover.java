@@ -19,14 +19,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes a collection on all servers in parallel. If one server fails, the others still delete their volumes. Reports
- * success only if every server known to have held one of its volumes has deleted it. Thread-safe.
+ * success only if every server known to hold the collection's volumes has deleted them. Thread-safe.
  */
 public final class CollectionRemover {
     private static final Logger LOG = LoggerFactory.getLogger(CollectionRemover.class);
-    /** Deleting thousands of large files can take minutes. */
+    /** RPC deadline. Deleting thousands of large files can take minutes. */
     private static final Duration DEADLINE = Duration.ofMinutes(5);
 
-    /** Timeout for in-progress growth, longer than a server needs to create one volume. */
+    /** How long to wait for in-progress volume growth to stop. Exceeds the time needed to create one volume. */
     private static final long GROWTH_SECONDS = 60;
 
     /** The result of a deletion. */
@@ -38,7 +38,7 @@ public final class CollectionRemover {
          */
         record Removed(int servers) implements Result {}
 
-        /** The collection does not exist: no server held a volume of it, and no client requested one. */
+        /** The collection does not exist: it has no volumes, and no client has requested any. */
         record Unknown() implements Result {}
 
         /**
@@ -68,8 +68,8 @@ public final class CollectionRemover {
      *
      * @param absentHolders returns the ids of disconnected servers that held volumes of a collection when last
      *     connected
-     * @param absentFilers returns the filers whose metadata is currently not served; a collection may hold their files'
-     *     data
+     * @param absentFilers returns the filers whose metadata is currently unavailable; their files may have data in the
+     *     collection
      * @param threads must tolerate many blocked tasks
      */
     public CollectionRemover(

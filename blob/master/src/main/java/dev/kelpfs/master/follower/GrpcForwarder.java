@@ -26,10 +26,7 @@ public final class GrpcForwarder {
             Metadata.Key.of("kelp-forwarded-by", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final int TIMEOUT_SECONDS = 120;
-    /**
-     * Timeout for a vacuum, which takes as long as the disks need. The connection's keepalive detects a dead leader
-     * sooner.
-     */
+    /** Timeout for a vacuum, which is disk-bound and may run for hours. Keepalives detect a dead leader sooner. */
     private static final int VACUUM_TIMEOUT_SECONDS = 24 * 3600;
 
     private final LeaderWaitQueue waitQueue;

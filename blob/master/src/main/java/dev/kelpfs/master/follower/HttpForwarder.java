@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class HttpForwarder implements AutoCloseable {
     /** Request header naming the master that forwarded the request. */
     public static final String FORWARDED = "X-Kelp-Forwarded-By";
-    /** Response header indicating that this master is not the leader and did nothing. */
+    /** Response header indicating that this master is not the leader and did not process the request. */
     public static final String NOT_LEADER = "X-Kelp-Not-Leader";
 
     private static final Logger LOG = LoggerFactory.getLogger(HttpForwarder.class);
@@ -46,7 +46,7 @@ public final class HttpForwarder implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(130);
     /**
-     * Timeouts for slow requests. A vacuum takes as long as the disks need, and the leader allows 30 minutes for an
+     * Timeouts for slow requests. A vacuum is disk-bound and may run for hours; the leader allows 30 minutes for an
      * upload.
      */
     private static final Map<String, Duration> SLOW_PATH_TIMEOUTS =
@@ -80,7 +80,7 @@ public final class HttpForwarder implements AutoCloseable {
     private final ServerAddress self;
     private final ExecutorService threads;
     private final PeerHttpSettings outgoing;
-    /** Created lazily, because a master that always leads never needs it. */
+    /** Created lazily, because only followers forward requests. */
     @GuardedBy("this")
     private @Nullable HttpClient client;
 
@@ -241,9 +241,9 @@ public final class HttpForwarder implements AutoCloseable {
     }
 
     /**
-     * Returns the method to forward with. The JDK client retries a GET up to four times if the connection closes
-     * without a response, so non-idempotent requests are sent as POST. The leader accepts any method for them, except
-     * for {@code /submit}, which has no effect without POST.
+     * Returns the HTTP method for the forwarded request. The JDK client retries a GET up to four times if the
+     * connection closes without a response, so non-idempotent requests are sent as POST. The leader accepts any method
+     * on these paths. {@code /submit} is not converted, because a GET on it has no effect.
      */
     private static String method(Request request) {
         boolean changes = request.isRead()
@@ -334,7 +334,7 @@ public final class HttpForwarder implements AutoCloseable {
             return small;
         }
 
-        /** Returns whether the body is still intact, so that the request can be retried. */
+        /** Returns whether the body is buffered or not yet consumed, so that the request can be retried. */
         boolean isUnsent() {
             return small || !readStarted;
         }

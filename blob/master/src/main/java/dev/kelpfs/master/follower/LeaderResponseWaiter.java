@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 
 /**
  * Waits for the leader's response. On a leader change, idempotent requests are cancelled immediately so that the caller
- * can retry them on the new leader. Other requests keep waiting, because a master that transferred its leadership still
- * completes them, even large uploads. They fail only when that master stops responding to probes, in which case their
- * outcome is unknown. Thread-safe; calls block.
+ * can retry them on the new leader. Non-idempotent requests keep waiting, because the former leader still completes
+ * them, even large uploads. They fail, with an unknown outcome, only if the former leader stops responding to probes.
+ * Thread-safe; calls block.
  */
 public final class LeaderResponseWaiter {
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
@@ -57,7 +57,7 @@ public final class LeaderResponseWaiter {
      * Blocks until the response arrives.
      *
      * @param idempotent whether the request is safe to retry
-     * @throws ExecutionException if the request failed while that master was still the leader
+     * @throws ExecutionException if the request failed while its target was still the leader
      */
     <A> A await(Leader leader, Future<A> response, boolean idempotent)
             throws ExecutionException, InterruptedException, LeaderWaitQueue.RetryableException, LeaderLostException {

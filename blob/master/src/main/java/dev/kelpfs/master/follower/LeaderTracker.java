@@ -108,7 +108,7 @@ public final class LeaderTracker {
         }
     }
 
-    /** Registers a listener for leader changes. It must be fast. */
+    /** Registers a listener for leader changes. The listener must return quickly. */
     public Registration onChange(Runnable action) {
         Long listenerId = nextListenerId.getAndIncrement();
         listeners.put(listenerId, action);

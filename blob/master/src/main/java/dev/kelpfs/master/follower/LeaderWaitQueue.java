@@ -14,22 +14,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderWaitQueue {
     private static final int MAX_WAITING = 1000;
-    /**
-     * Maximum number of requests that are queued or in flight to the leader. Most are in flight, and some of those are
-     * slow.
-     */
+    /** Maximum number of requests that are queued or in flight to the leader, including long-running ones. */
     private static final int MAX_IN_FLIGHT = 2000;
 
     private static final Duration WAIT_AFTER_LEADER_LOSS = Duration.ofSeconds(2);
     private static final Duration WAIT_AFTER_START = Duration.ofSeconds(9);
     /**
-     * Backoff before retrying a leader that rejected a request, unless another leader appears first. Such a leader has
-     * usually just been elected and is about to start its term. The backoff grows with the number of queued requests.
+     * Base backoff before retrying a leader that rejected a request, usually because it was just elected and has not
+     * started its term. The backoff grows with the number of queued requests, and ends early on a leader change.
      */
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(10);
 
     private static final Duration BACKOFF_PER_WAITER = Duration.ofNanos(100_000);
-    /** Overall deadline after which no further leader is tried, regardless of how the time was spent. */
+    /** Overall deadline for a request, including queueing and all attempts. No new attempt starts after it expires. */
     private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(30);
 
     private final LeaderTracker leaderTracker;
@@ -56,13 +53,13 @@ public final class LeaderWaitQueue {
         this.ticker = ticker;
     }
 
-    /** One attempt against one leader. */
+    /** A single attempt to send a request to a specific leader. */
     @FunctionalInterface
     public interface Attempt<A> {
         /**
          * Sends the request.
          *
-         * @throws RetryableException if it failed and either certainly had no effect or is idempotent
+         * @throws RetryableException if the request failed and is either idempotent or known to have had no effect
          */
         A at(Leader leader) throws Exception;
     }

@@ -8,7 +8,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
 
-/** Checks whether another master responds at all, which a paused or partitioned process does not. Thread-safe. */
+/** Probes another master for liveness, to detect a paused or partitioned process. Thread-safe. */
 public final class MasterLivenessProbe {
     private static final int TIMEOUT_SECONDS = 1;
 

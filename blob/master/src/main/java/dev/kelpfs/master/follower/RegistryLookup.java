@@ -23,13 +23,13 @@ public final class RegistryLookup {
     }
 
     /**
-     * Returns the live servers that hold a volume, listed per shard for an erasure-coded one, or empty if there are
-     * none.
+     * Returns the live servers that hold a volume, or empty if there are none. For an erasure-coded volume, a server is
+     * listed once per shard.
      */
     public Optional<LocatedVolume> locate(VolumeId volume) {
         return log.read(state -> {
             Optional<LocatedVolume> shards = erasureCoded(state.registry(), volume.bits());
-            // A regular replica alongside a complete set of shards is older than the shards.
+            // Prefer a complete set of EC shards: any remaining regular replica predates them.
             boolean complete = shards.isPresent() && shards.get().locations().size() >= ShardRatio.DEFAULT.total();
             return complete ? shards : regular(state.registry(), volume.bits()).or(() -> shards);
         });

@@ -108,7 +108,7 @@ public final class FollowerVolumeMap implements AutoCloseable {
         return map.leader();
     }
 
-    /** Returns whether a leader has sent the locations of all volumes. */
+    /** Returns whether the initial full volume map has been received from a leader. */
     public boolean isComplete() {
         return map.isComplete();
     }

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /** Waits for volume servers that {@link GrowthReadiness} still expects to connect. Thread-safe. */
 final class ExpectedServers {
-    /** Time allowed for new volumes to reach the registry, which they must do before they are writable. */
+    /** How long to wait for new volumes to be committed to the registry, which makes them writable. */
     private static final Duration REGISTRY_TIMEOUT = Duration.ofSeconds(2);
     /** Maximum time that volume creation is deferred, even if servers keep connecting. */
     private static final Duration MAX_HOLD = Duration.ofSeconds(5);
@@ -19,7 +19,7 @@ final class ExpectedServers {
     private final Ticker ticker;
 
     /**
-     * Creates the waiter.
+     * Creates an instance.
      *
      * @param facts supplies the current information about missing servers
      */
@@ -30,14 +30,14 @@ final class ExpectedServers {
     }
 
     /**
-     * Returns the time until the topology is complete enough to conclude that volumes are missing, or zero if it
-     * already is.
+     * Returns how long to keep waiting for missing servers before creating volumes, or zero if there is no need to
+     * wait.
      */
     Duration untilReady() {
         return GrowthReadiness.DEFAULT.untilReady(facts.get());
     }
 
-    /** Waits until the topology is complete enough to conclude that a layout needs more volumes. */
+    /** Waits for missing servers and pending registry updates, either of which may make new volumes unnecessary. */
     void awaitReady(LayoutKey key) throws InterruptedException {
         for (Duration wait = untilReady(); !wait.isZero(); wait = untilReady()) {
             long seen = topology.changeSignal().version();
@@ -51,15 +51,15 @@ final class ExpectedServers {
         }
     }
 
-    /** Returns whether a server has just connected. Servers that are started together connect one after another. */
+    /** Returns whether a server connected recently, which suggests that more are still starting up. */
     boolean hasRecentConnections() {
         return !GrowthReadiness.DEFAULT.untilServersSettled(facts.get()).isZero();
     }
 
     /**
-     * Waits until servers stop connecting.
+     * Waits until no more new servers are connecting.
      *
-     * @param enough ends the wait early; checked on every topology change
+     * @param enough ends the wait early if it returns true; checked on every topology change
      */
     void await(BooleanSupplier enough) throws InterruptedException {
         long startNanos = ticker.nanos();

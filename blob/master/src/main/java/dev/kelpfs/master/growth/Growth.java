@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** A request to create volumes, and its eventual result. Thread-safe. */
+/** A volume growth operation: a request to create volumes, and its eventual result. Thread-safe. */
 public final class Growth {
     /** The outcome of the request. */
     public sealed interface Result {
@@ -77,8 +77,8 @@ public final class Growth {
     }
 
     /**
-     * Returns whether the first volume has been created and the rest are deferred for servers that may still connect.
-     * Other requests must not wait for such a growth.
+     * Returns whether the first volume has been created and the rest are deferred until more servers connect. Other
+     * requests must not block on an operation in this state.
      */
     public boolean isWaitingForServers() {
         return waitingForServers;

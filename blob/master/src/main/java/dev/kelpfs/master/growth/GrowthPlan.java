@@ -15,15 +15,15 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Plans volumes ahead of demand. A layout should have as many writable volumes as a client last requested, and one with
- * free space on every rack (or in every data center, if replicas span racks anyway). A layout with several volumes
- * should not have all of them on the same server, so that writes continue while it is down. Stateless. Source:
- * docs/protocol/master.md, Volume growth; the last rule is ours.
+ * Plans volume growth ahead of demand. A layout should have the most recently requested number of writable volumes,
+ * including a volume with free space on every rack (or in every data center, if replicas already span racks). A layout
+ * with several volumes should not depend on a single server, so that writes survive a server failure. Stateless.
+ * Source: docs/protocol/master.md, Volume growth; the last rule is ours.
  */
 final class GrowthPlan {
     /** Number of volumes to create when a layout is running low. */
     private static final int TOP_UP_VOLUMES = 2;
-    /** A step is only taken if the free slots could hold it this many times. */
+    /** Safety factor: a step runs only if the free slots are at least this multiple of the slots that it needs. */
     private static final int HEADROOM_FACTOR = 2;
 
     /** A group of volumes to create with the same constraints. */
@@ -69,7 +69,7 @@ final class GrowthPlan {
     }
 
     /**
-     * Drops steps that would use more than half of the free slots, which are reserved for layouts with waiting clients.
+     * Drops steps that would use more than half of the free slots, to leave headroom for layouts with waiting clients.
      */
     private static List<Step> withinHeadroom(List<Step> steps, List<CandidateNode> candidates) {
         long free = free(candidates);
@@ -89,9 +89,9 @@ final class GrowthPlan {
     }
 
     /**
-     * Plans, for each critical server, one volume that avoids it, so that writes continue while that server is down.
-     * Single-volume layouts are skipped, because thousands of small collections would otherwise use twice as many
-     * slots.
+     * Plans one extra volume per critical server (a single point of failure), placed elsewhere so that writes continue
+     * if that server goes down. Single-volume layouts are skipped, because thousands of small collections would
+     * otherwise use twice as many slots.
      */
     static List<Step> stepsForCriticalServers(
             LayoutCapacity layout, List<CandidateNode> candidates, RandomGenerator random) {
@@ -108,7 +108,10 @@ final class GrowthPlan {
                 candidates);
     }
 
-    /** Returns how many writable volumes the layout lacks, or soon will, relative to the requested number. */
+    /**
+     * Returns how many volumes to add so that the layout keeps the requested number of writable volumes, allowing for
+     * those that are nearly full.
+     */
     private static int missing(LayoutCapacity layout, double threshold) {
         int requested = layout.requested();
         if (requested > layout.writable()) return requested - layout.writable();

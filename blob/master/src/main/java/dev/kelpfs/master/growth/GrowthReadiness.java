@@ -3,11 +3,11 @@ package dev.kelpfs.master.growth;
 import java.time.Duration;
 
 /**
- * Decides when the topology is complete enough to conclude that volumes are missing. Immutable.
+ * Decides whether enough volume servers have reported to justify creating new volumes. Immutable.
  *
- * @param returnWait how long a new leader waits for servers that were previously up
- * @param adoptionWait how long a cluster that is adopting another's volumes waits after the last new server
- * @param startupWait the window within which servers that were started together connect
+ * @param returnWait how long a new leader waits for previously live servers to reconnect
+ * @param adoptionWait the quiet period after the last new server, while adopting another cluster's volumes
+ * @param startupWait the window within which servers that were started together are expected to connect
  */
 public record GrowthReadiness(Duration returnWait, Duration adoptionWait, Duration startupWait) {
     public static final GrowthReadiness DEFAULT =
@@ -30,8 +30,8 @@ public record GrowthReadiness(Duration returnWait, Duration adoptionWait, Durati
     }
 
     /**
-     * Returns how long to defer volumes that no client is waiting for, so that they also spread to servers that are
-     * still connecting, or zero if they may be created now.
+     * Returns how long to defer non-urgent volumes, or zero to create them now. Deferring lets them spread to servers
+     * that are still connecting.
      */
     Duration untilServersSettled(Facts facts) {
         return remaining(startupWait, facts.sinceLastServer);

@@ -3,10 +3,10 @@ package dev.kelpfs.master.growth;
 /**
  * Volume growth settings.
  *
- * @param copy1 the number of volumes per growth for layouts with one replica
- * @param copy2 the number for two replicas
- * @param copy3 the number for three replicas
- * @param copyOther the number for more replicas
+ * @param copy1 the number of volumes per growth operation for layouts with one replica
+ * @param copy2 likewise, for two replicas
+ * @param copy3 likewise, for three replicas
+ * @param copyOther likewise, for four or more replicas
  * @param threshold the fraction of the size limit at which a volume is crowded, which triggers growth
  * @param disabled whether volumes are only created on explicit request
  * @param replicationIsMinimum whether an over-replicated volume stays writable
@@ -21,7 +21,7 @@ public record GrowthSettings(
         boolean replicationIsMinimum) {
     public static final GrowthSettings DEFAULT = new GrowthSettings(7, 6, 3, 1, 0.9, false, false);
 
-    /** Maximum number of volumes per growth; larger values are assumed to be a mistake. */
+    /** Sanity limit on the number of volumes per growth operation. */
     public static final int MAX_VOLUMES = 1000;
 
     public GrowthSettings {
@@ -35,7 +35,7 @@ public record GrowthSettings(
         }
     }
 
-    /** Returns the number of volumes that one growth creates for the given replica count. */
+    /** Returns the number of volumes to create per growth operation for the given replica count. */
     public int volumesFor(int replicas) {
         return switch (replicas) {
             case 1 -> copy1;

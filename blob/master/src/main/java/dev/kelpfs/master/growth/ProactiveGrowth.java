@@ -35,16 +35,16 @@ public final class ProactiveGrowth implements AutoCloseable {
     private static final int INTERVAL_SECONDS = 5 * 60;
     /** Maximum jitter, so that masters that were started together do not check at the same time. */
     private static final int JITTER_SECONDS = 30;
-    /** Delay after a server connects, so that others started with it can connect too. */
+    /** Delay between a server connecting and the resulting check, so that other starting servers can connect too. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(1);
     /**
-     * The delay after a server connects is extended by this multiple of the last check's duration. Checking millions of
-     * volumes delays heartbeats, so it must not run continuously while servers keep connecting.
+     * Extends the settle time by this multiple of the last check's duration. Checking millions of volumes delays
+     * heartbeats, so checks must not run back to back while servers keep connecting.
      */
     private static final int CHECK_BACKOFF_FACTOR = 20;
     /**
-     * Maximum number of layouts that grow proactively at a time. It is below the overall growth limit, leaving capacity
-     * for client requests.
+     * Maximum number of layouts that grow proactively in parallel. Kept below the overall growth limit to leave
+     * capacity for client requests.
      */
     private static final int MAX_LAYOUTS = 16;
 
@@ -67,7 +67,7 @@ public final class ProactiveGrowth implements AutoCloseable {
     private boolean checkRequested;
     /** Duration of the last check of all layouts. Confined to the worker thread. */
     private long checkNanos;
-    /** True if the last full check found volumes that were still being created. */
+    /** True if the last full check could not finish because volumes were still being created. */
     private volatile boolean fullCheckUnfinished;
 
     private final Thread worker = Thread.ofVirtual().name("kelp-master-growth").unstarted(this::work);
@@ -106,7 +106,8 @@ public final class ProactiveGrowth implements AutoCloseable {
     }
 
     /**
-     * Returns an interval of about five minutes, shorter for the first check. The supplier is not thread-safe.
+     * Returns a supplier of check intervals: a short initial delay, then about five minutes. The supplier is not
+     * thread-safe.
      *
      * @param random must be thread-safe
      */
@@ -129,8 +130,8 @@ public final class ProactiveGrowth implements AutoCloseable {
     }
 
     /**
-     * Schedules a check after a server connects, since it may host volumes for layouts that depend on other servers.
-     * Never blocks for long.
+     * Schedules a check after a server connects, because the new server may remove a layout's single point of failure.
+     * Returns quickly.
      */
     public void serverJoined() {
         checkSoon();
@@ -192,10 +193,10 @@ public final class ProactiveGrowth implements AutoCloseable {
     }
 
     /**
-     * Checks all layouts once and waits for the resulting growths to finish.
+     * Checks all layouts once and waits for the resulting growth operations to finish.
      *
-     * @param early whether a server connection triggered the check. If so, only layouts that depend on a single server
-     *     grow, and only if none of their servers is missing, since those may just be late
+     * @param early whether a connecting server triggered the check. An early check only grows layouts that depend on a
+     *     single server, and skips collections with disconnected servers, which may be about to reconnect
      */
     private void check(boolean early) throws InterruptedException {
         Semaphore permits = new Semaphore(MAX_LAYOUTS);

@@ -16,7 +16,7 @@ import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
 
 /**
- * Reserves slots for new volumes on responsive servers, so that no volume id is wasted on an unreachable one.
+ * Reserves slots for new volumes on responsive servers, so that no volume id is wasted on an unreachable server.
  * Thread-safe.
  */
 final class ReachableServers {
@@ -49,11 +49,12 @@ final class ReachableServers {
     /**
      * The result of a reservation.
      *
-     * @param placements the servers for each volume; each has a reserved slot that the caller must release
+     * @param placements the servers for each volume; every listed server has a reserved slot that the caller must
+     *     release
      * @param end the last placement result, which is a failure if there are fewer placements than requested
      */
     record Placement(List<List<CandidateNode>> placements, PlacementResult end) {
-        /** Returns the reason for a shortfall, or the empty string if there is none. */
+        /** Returns why fewer volumes were placed than requested, or the empty string if all were placed. */
         String reason() {
             return switch (end) {
                 case PlacementResult.Impossible(var reason) -> reason;
@@ -84,7 +85,7 @@ final class ReachableServers {
     }
 
     /**
-     * Adds placements until there are enough.
+     * Adds placements until the target number is reached or placement fails.
      *
      * @param volumes the target number, at least 1
      * @return the last result, which is a failure if there are too few placements
@@ -107,14 +108,15 @@ final class ReachableServers {
     }
 
     /**
-     * Marks the candidate as unresponsive if it did not respond during this request, or recently failed another one.
+     * Marks the candidate as unresponsive if it failed a probe during this request, or is in backoff after an earlier
+     * failure.
      */
     private CandidateNode withFailure(CandidateNode candidate, Map<String, String> avoided) {
         if (candidate.availableSlots() <= 0) return candidate;
         Optional<String> failure =
                 Optional.ofNullable(avoided.get(candidate.nodeId())).or(() -> backoff.reason(candidate.nodeId()));
         if (failure.isEmpty()) return candidate;
-        // Record it, because the backoff may expire before this request ends.
+        // Exclude the server for the rest of this request, even if its backoff expires.
         avoided.put(candidate.nodeId(), failure.get());
         return new CandidateNode(
                 candidate.nodeId(),
@@ -142,9 +144,9 @@ final class ReachableServers {
     }
 
     /**
-     * Waits for a task.
+     * Waits for a task to finish.
      *
-     * @return the failure that it returned or threw, or the empty string on success
+     * @return the failure reason that the task returned or threw, or the empty string on success
      */
     static String outcome(Future<String> task) throws InterruptedException {
         try {

@@ -13,7 +13,7 @@ import java.time.Duration;
 
 /** Creates and deletes volumes on servers over gRPC. */
 public final class RemoteVolumeCreator implements VolumeCreator {
-    /** Creating an empty volume takes milliseconds; preallocating a large one takes longer. */
+    /** RPC deadline. Creating an empty volume takes milliseconds; preallocation has a separate, longer deadline. */
     private static final Duration DEADLINE = Duration.ofSeconds(10);
 
     private static final Duration PING_DEADLINE = Duration.ofSeconds(1);
@@ -51,7 +51,7 @@ public final class RemoteVolumeCreator implements VolumeCreator {
             servers.call(
                     server, PING_DEADLINE, "is not responding", stub -> stub.ping(PingRequest.getDefaultInstance()));
         } catch (IOException failed) {
-            // A server that does not support ping has still responded.
+            // UNIMPLEMENTED still proves that the server is reachable.
             boolean responded = failed.getCause() instanceof StatusRuntimeException rpcFailure
                     && rpcFailure.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
             if (!responded) throw failed;

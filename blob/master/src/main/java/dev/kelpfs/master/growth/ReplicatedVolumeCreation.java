@@ -81,9 +81,9 @@ public final class ReplicatedVolumeCreation {
     }
 
     /**
-     * Checks that a server responds before a volume id is spent on it.
+     * Checks that a server is reachable before a volume id is allocated for it.
      *
-     * @return the failure reason, or the empty string if it responds
+     * @return the failure reason, or the empty string if the server responds
      */
     String checkReachable(String nodeId) {
         Optional<NodeLocation> location = topology.location(nodeId);
@@ -100,8 +100,7 @@ public final class ReplicatedVolumeCreation {
     }
 
     private String createOn(NodeLocation server, VolumeId id, GrowthRequest request) throws InterruptedException {
-        // The server may have failed since it was chosen, in which case there is no point in waiting for the same
-        // timeout.
+        // Fail fast if the server has entered backoff since it was chosen, rather than waiting for another timeout.
         Optional<String> failure = backoff.reason(server.nodeId());
         if (failure.isPresent()) return failure.get();
         Semaphore permits = permitsByServer.computeIfAbsent(server.nodeId(), _ -> new Semaphore(MAX_PER_SERVER));

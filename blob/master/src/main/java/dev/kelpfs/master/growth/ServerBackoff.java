@@ -9,13 +9,13 @@ import java.util.Optional;
 
 /**
  * Excludes servers that failed to create a volume, with exponential backoff from one second up to a minute. A success
- * resets it. Concurrent failures count once: a growth creates several volumes at a time, and a server that stalled for
- * a few seconds must not be excluded for a minute. Thread-safe.
+ * resets the backoff. Concurrent failures count as one, because volumes are created in parallel and a brief stall must
+ * not exclude a server for a full minute. Thread-safe.
  */
 final class ServerBackoff {
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
-    /** Maximum number of tracked failures; beyond this, all are cleared. */
+    /** Maximum number of servers with a tracked failure. The table is cleared when it reaches this size. */
     private static final int MAX_SERVERS = 10_000;
 
     private record Failure(long sinceNanos, Duration backoff, String reason) {}
@@ -46,7 +46,7 @@ final class ServerBackoff {
         failures.remove(nodeId);
     }
 
-    /** Returns the reason for the server's last failure while it is excluded, and empty otherwise. */
+    /** Returns the reason for the server's last failure, or empty if the server is not in backoff. */
     synchronized Optional<String> reason(String nodeId) {
         Failure failure = failures.get(nodeId);
         if (failure == null || ticker.since(failure.sinceNanos).compareTo(failure.backoff) >= 0)

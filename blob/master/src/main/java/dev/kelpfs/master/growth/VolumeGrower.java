@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates new volumes. Growths of different layouts run in parallel, each on a separate thread, and identical requests
- * share one growth. Thread-safe.
+ * Creates new volumes. Different layouts grow in parallel, each on a separate thread, and identical requests are
+ * coalesced into one operation. Thread-safe.
  */
 public final class VolumeGrower {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeGrower.class);
@@ -38,7 +38,7 @@ public final class VolumeGrower {
     /** Maximum number of rounds when retrying on other servers after failures. */
     private static final int MAX_ROUNDS = 4;
 
-    private static final String COLLECTION_DELETED = "its collection was deleted in the meantime";
+    private static final String COLLECTION_DELETED = "the collection was deleted concurrently";
     private static final Duration RETRY_BACKOFF = Duration.ofSeconds(10);
     private static final int MAX_FAILURES = 10_000;
     private static final int FREE_SLOT_DIVISOR = 3;
@@ -54,10 +54,10 @@ public final class VolumeGrower {
     private final ExecutorService threads;
     private final Semaphore creationPermits = new Semaphore(MAX_CONCURRENT_CREATIONS);
 
-    /** Per layout, the end time of the last growth that created no volumes. */
+    /** Maps each layout to the time of its last failed growth operation. */
     private final Map<LayoutKey, Long> lastFailures = new ConcurrentHashMap<>();
 
-    /** Growths in progress. */
+    /** Growth operations in progress. */
     @GuardedBy("running")
     private final List<Growth> running = new ArrayList<>();
 
@@ -98,14 +98,14 @@ public final class VolumeGrower {
     }
 
     /**
-     * Returns the time until the topology is complete enough to conclude that volumes are missing, or zero if it
-     * already is.
+     * Returns how long to keep waiting for missing servers before creating volumes, or zero if there is no need to
+     * wait.
      */
     Duration untilReady() {
         return expectedServers.untilReady();
     }
 
-    /** Returns whether a growth of the layout is in progress. */
+    /** Returns whether volumes are currently being created for the layout. */
     boolean isGrowing(LayoutKey key) {
         synchronized (running) {
             return running.stream().anyMatch(growth -> growth.request().key().equals(key));
@@ -113,8 +113,8 @@ public final class VolumeGrower {
     }
 
     /**
-     * Finds a growth in progress that may satisfy the request, preferring the same constraints over just the same
-     * layout.
+     * Finds a running growth operation for the same layout, preferring one that also has the same placement
+     * constraints.
      */
     public Optional<Growth> findRunning(GrowthRequest request) {
         synchronized (running) {
@@ -125,7 +125,10 @@ public final class VolumeGrower {
         }
     }
 
-    /** Starts a growth, or joins one with an identical request. Explicit requests are never shared. */
+    /**
+     * Starts a growth operation, or joins a running one with an identical request. Explicit requests are never
+     * coalesced.
+     */
     public Growth grow(GrowthRequest request) {
         Growth growth = new Growth(request, ticker);
         synchronized (running) {
@@ -149,7 +152,7 @@ public final class VolumeGrower {
         return growth;
     }
 
-    /** Starts a growth that no client is waiting for, unless the layout is gone or its collection is being deleted. */
+    /** Starts a background growth operation, unless the layout no longer exists or its collection is being deleted. */
     Growth growProactively(GrowthRequest request) {
         synchronized (running) {
             boolean isNeeded = topology.hasVolumes(request.key())
@@ -161,9 +164,9 @@ public final class VolumeGrower {
     }
 
     /**
-     * Cancels all growths of a collection and waits until none of its volumes is being created. The caller then deletes
-     * the collection and calls {@link #deletionEnded}. Until then, proactive growth is suppressed, but new client
-     * requests still create volumes.
+     * Cancels all growth operations for a collection and waits for in-flight volume creations to finish. The caller
+     * then deletes the collection and calls {@link #deletionEnded}. Until then, proactive growth is suppressed, but new
+     * client requests still create volumes.
      *
      * @return false if a volume is still being created after the given number of seconds
      */
@@ -177,14 +180,14 @@ public final class VolumeGrower {
         }
         cancelled.forEach(Growth::cancel);
         topology.changeSignal().advance();
-        // The growths finish in parallel, so this takes as long as the slowest one.
+        // The operations finish in parallel, so the total wait is that of the slowest.
         for (Growth growth : cancelled) {
             if (growth.await(seconds) instanceof Growth.Result.Running) return false;
         }
         return true;
     }
 
-    /** Lifts the suppression started by {@link #cancelGrowth}, whether or not the deletion succeeded. */
+    /** Re-enables proactive growth after {@link #cancelGrowth}, whether or not the deletion succeeded. */
     public void deletionEnded(String collection) {
         synchronized (running) {
             beingDeleted.remove(collection);
@@ -192,8 +195,8 @@ public final class VolumeGrower {
     }
 
     /**
-     * Starts a growth if all of the layout's writable volumes are crowded. Call this after assigning from a crowded
-     * volume.
+     * Triggers volume growth if all of the layout's writable volumes are crowded (nearly full). Call this after
+     * assigning from a crowded volume.
      */
     public void growIfCrowded(GrowthRequest request) {
         if (settings.disabled() || hasSpace(request) || failedRecently(request.key())) return;
@@ -201,8 +204,8 @@ public final class VolumeGrower {
     }
 
     /**
-     * Creates the remaining volumes of a layout that started with one, if there are slots to spare. Call this after
-     * assigning from a volume that is in use.
+     * Grows a layout that started with a single volume to its configured volume count, if there are slots to spare.
+     * Call this after assigning from a volume that is in use.
      */
     public void growIfSmall(GrowthRequest request) {
         LayoutKey key = request.key();
@@ -220,13 +223,16 @@ public final class VolumeGrower {
 
     /**
      * Returns whether a layout starts with a single volume, so that many small collections do not use up all slots. The
-     * default collection without a TTL is exempt, because many clusters have no other.
+     * default collection without a TTL is exempt, because it is often the only collection.
      */
     private static boolean beginsWithOne(LayoutKey key) {
         return !key.collection().equals(CollectionName.DEFAULT) || !key.ttl().isNone();
     }
 
-    /** Returns whether a growth of the layout failed recently. It would fail again, and some space is still left. */
+    /**
+     * Returns whether growing the layout failed recently. An immediate retry would fail too, and the existing volumes
+     * still have some space.
+     */
     private boolean failedRecently(LayoutKey key) {
         Long since = lastFailures.get(key);
         return since != null && ticker.nanos() - since < RETRY_BACKOFF.toNanos();
@@ -287,7 +293,7 @@ public final class VolumeGrower {
             case Growth.Result.NoSlots(var reason) ->
                 LOG.info("Created no volumes for {}: {}", request.key().describe(), reason);
             case Growth.Result.Running() ->
-                throw new IllegalArgumentException("a finished growth cannot have the result Running");
+                throw new IllegalArgumentException("a finished growth operation cannot have the result Running");
         }
     }
 
@@ -307,7 +313,8 @@ public final class VolumeGrower {
         int maxVolumes = request.volumes() > 0
                 ? request.volumes()
                 : settings.volumesFor(request.key().replication().replicaCount());
-        // Servers that are started together connect one after another, and the first must not get all the volumes.
+        // While the cluster is starting, create one volume now and the rest later, so that the first server to connect
+        // does not get them all.
         boolean inTwoSteps = maxVolumes > 1
                 && !request.evenIfWritable()
                 && expectedServers.hasRecentConnections()
@@ -331,8 +338,8 @@ public final class VolumeGrower {
     }
 
     /**
-     * Returns the requested number of volumes, or else the configured number capped at a third of the free capacity.
-     * Without the cap, a small cluster would give all its slots to the first collection.
+     * Returns the requested number of volumes. The default is the configured number, capped at a third of the free
+     * slots so that a small cluster does not give all of them to the first collection.
      */
     private int count(GrowthRequest request) {
         if (request.volumes() > 0) return request.volumes();
@@ -349,7 +356,10 @@ public final class VolumeGrower {
         return free / key.replication().replicaCount() / FREE_SLOT_DIVISOR;
     }
 
-    /** Returns whether another growth may wait for servers, leaving enough growths for other requests. */
+    /**
+     * Returns whether one more growth operation may wait for servers. At most half may do so, to leave capacity for
+     * other requests.
+     */
     private boolean mayWaitForServers() {
         synchronized (running) {
             return running.stream().filter(Growth::isWaitingForServers).count() < MAX_GROWTHS / 2;

@@ -20,15 +20,15 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
     private final HeartbeatStreams streams;
     private final HeartbeatSession session = new HeartbeatSession(this::end, KelpPeerHeader.isKelpCaller());
     /**
-     * Responses are sent and the stream is closed from different threads, so this field and {@link #closed} are guarded
-     * by {@code this}.
+     * The response stream. Guarded by {@code this}, like {@link #closed}, because different threads send responses and
+     * close the stream.
      */
     @GuardedBy("this")
     private final StreamObserver<HeartbeatResponse> responses;
 
     @GuardedBy("this")
     private boolean closed;
-    /** Confined to the thread that handles heartbeats. */
+    /** The server's name for log messages. Confined to the thread that handles heartbeats. */
     private String name = "(no heartbeat received)";
 
     HeartbeatStreamHandler(HeartbeatStreams streams, StreamObserver<HeartbeatResponse> responses) {
@@ -44,7 +44,7 @@ final class HeartbeatStreamHandler implements StreamObserver<Heartbeat> {
             return;
         }
         countHeartbeat(heartbeat);
-        // Record the ids first, so that by the time a volume becomes writable, none of its existing keys can be
+        // Record the reported keys and volume ids before the volumes become writable, so that no existing key is
         // assigned again.
         streams.keys().observe(heartbeat.getMaxFileKey());
         noteVolumeIds(heartbeat);

@@ -20,7 +20,7 @@ public final class HeartbeatStreams implements AutoCloseable {
     private final VolumeIds volumeIds;
     private final MasterMetrics metrics;
     private final HeartbeatResponse settings;
-    /** Kept in arrival order, because identity hash order would differ between simulation runs with the same seed. */
+    /** Open streams in insertion order. Identity hash order would make seeded simulations nondeterministic. */
     private final Set<HeartbeatStreamHandler> open = new CopyOnWriteArraySet<>();
 
     public HeartbeatStreams(

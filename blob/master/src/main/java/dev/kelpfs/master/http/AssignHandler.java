@@ -79,8 +79,8 @@ final class AssignHandler {
     }
 
     /**
-     * Returns the response for a master that is not the leader and has assigned nothing, so that a forwarding master
-     * can retry on the next leader.
+     * Returns the not-leader response, which signals to a forwarding master that nothing was assigned and it may retry
+     * on the next leader.
      */
     static Response notLeading(MasterParameters parameters) {
         return error(503, "this master may no longer be the leader; try again shortly", parameters)

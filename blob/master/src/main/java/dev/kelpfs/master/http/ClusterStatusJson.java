@@ -17,8 +17,8 @@ final class ClusterStatusJson {
     /**
      * Renders the status.
      *
-     * @param waitsFor the reason that this master cannot participate in the cluster or needs operator action, or empty
-     *     if none
+     * @param waitReason why this master cannot participate in the cluster or needs operator action, or empty if there
+     *     is no problem
      */
     static String of(LeadershipStatus leadership, String waitsFor) {
         boolean leads = leadership.isLeader();

@@ -45,15 +45,14 @@ final class CollectionHandler {
         if (absent.isEmpty()) return MasterResponses.error(400, "collection " + name + " does not exist", parameters);
         return MasterResponses.error(
                         503,
-                        "collection " + name + " is on " + String.join(", ", absent)
-                                + ", none of which is connected; start one of them",
+                        "collection " + name + " is stored only on disconnected servers (" + String.join(", ", absent) + "); start one of them",
                         parameters)
                 .header("Retry-After", "1");
     }
 
     /**
-     * Deletes a collection on all servers. The default collection is rejected: it has no name, so a missing parameter
-     * would otherwise delete it.
+     * Deletes a collection on all servers. An empty name is rejected, so that omitting the parameter cannot
+     * accidentally delete the default collection.
      */
     Response delete(MasterParameters parameters) throws InterruptedException {
         String name = parameters.text("collection");

@@ -18,9 +18,9 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
 /**
- * The HTTP routes of a follower. It serves lookups from the registry and reports its own health and status, and
+ * The HTTP routes of a follower. A follower serves lookups from the registry, reports its own health and status, and
  * forwards all other requests to the leader. Lookups of volumes that are missing from the registry are also forwarded,
- * because they may be new. Source: docs/protocol/master.md, HTTP routes.
+ * because the volumes may have just been created. Source: docs/protocol/master.md, HTTP routes.
  */
 public final class FollowerRoutes {
     private final Parts parts;
@@ -101,7 +101,7 @@ public final class FollowerRoutes {
     private void lookup(Exchange exchange) {
         Request request = exchange.request();
         MasterParameters parameters = MasterParameters.of(request);
-        // Requests with a form body are forwarded. Only interactive users look up volumes that way.
+        // Forward requests that have a form body rather than parsing it here; only manual lookups use one.
         if (request.contentLength() == 0 && lookup.canRespond(parameters)) exchange.respond(lookup.lookup(parameters));
         else parts.forward.forward(exchange);
     }

@@ -47,7 +47,10 @@ final class LookupHandler {
         this.random = random;
     }
 
-    /** Returns false if the requested volume is unknown here but may be known to another master. */
+    /**
+     * Returns whether the lookup can be served locally. False if the volume is unknown here, since another master may
+     * know it.
+     */
     boolean canRespond(MasterParameters parameters) {
         Optional<VolumeId> id = requestedVolume(parameters);
         return id.isEmpty() || isLocal(id.get(), parameters);
@@ -64,7 +67,7 @@ final class LookupHandler {
         return id.isEmpty() || isLocal(id.get(), parameters);
     }
 
-    /** Returns the volume of the file id in the path, or empty if there is no valid one. */
+    /** Returns the volume id from the file id in the request path, or empty if the path has no valid volume id. */
     static Optional<VolumeId> requestedVolume(Request request) {
         String segment = request.path().substring(1);
         int comma = segment.indexOf(',');
@@ -175,7 +178,7 @@ final class LookupHandler {
     private static Optional<VolumeId> volumeId(String text) {
         try {
             VolumeId id = VolumeId.parse(text);
-            // Reject larger numbers, which would name a different volume when truncated to 32 bits.
+            // Reject values that overflow 32 bits, since truncation would select a different volume.
             return Long.parseUnsignedLong(text) == id.value() ? Optional.of(id) : Optional.empty();
         } catch (IllegalArgumentException notANumber) {
             return Optional.empty();

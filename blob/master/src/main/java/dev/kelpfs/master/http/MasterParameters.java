@@ -19,7 +19,7 @@ import java.util.OptionalLong;
 
 /**
  * The parameters of a request. Form fields in the body take precedence over the query. Invalid numbers are rejected,
- * whereas SeaweedFS treats some as missing and so does something other than what was requested.
+ * unlike in SeaweedFS, which silently treats some of them as missing.
  */
 record MasterParameters(Query query, Map<String, String> form) {
     private static final String URL_ENCODED = "application/x-www-form-urlencoded";
@@ -57,7 +57,7 @@ record MasterParameters(Query query, Map<String, String> form) {
         return isOfType(contentType, URL_ENCODED) || isOfType(contentType, MULTIPART);
     }
 
-    /** Compares case-insensitively, as media types require. */
+    /** Returns whether the content type starts with the given media type, ignoring case. */
     private static boolean isOfType(String contentType, String type) {
         return contentType.regionMatches(true, 0, type, 0, type.length());
     }
@@ -93,15 +93,15 @@ record MasterParameters(Query query, Map<String, String> form) {
         }
     }
 
-    /** Returns a description of a parameter that would have no effect, or empty if there is none. */
+    /** Returns an error message if a parameter would be silently ignored, or empty otherwise. */
     Optional<String> fault() {
         return KNOWN.fault(query).or(() -> KNOWN.fault(form.keySet()));
     }
 
     /**
-     * Rejects parameters that would have no effect.
+     * Rejects parameters that would be silently ignored.
      *
-     * @throws IllegalArgumentException with the {@link #fault}
+     * @throws IllegalArgumentException with the message from {@link #fault}
      */
     void validate() {
         Optional<String> fault = fault();
@@ -119,9 +119,9 @@ record MasterParameters(Query query, Map<String, String> form) {
     }
 
     /**
-     * Returns a non-negative number, or {@code otherwise} if the parameter is missing.
+     * Returns a non-negative number, or {@code defaultValue} if the parameter is missing.
      *
-     * @throws IllegalArgumentException if it is invalid
+     * @throws IllegalArgumentException if the value is not a non-negative number
      */
     long unsigned(String name, long otherwise) {
         OptionalLong number = number(name);

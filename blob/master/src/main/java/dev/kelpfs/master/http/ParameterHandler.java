@@ -13,7 +13,7 @@ interface ParameterHandler {
 
     void handle(Exchange exchange, MasterParameters parameters) throws Exception;
 
-    /** Returns a handler that parses the parameters, including a form body, and calls the given one. */
+    /** Wraps a handler so that the request's parameters, including any form body, are parsed first. */
     static EventLoopHandler at(ParameterHandler handler) {
         return exchange -> {
             Request request = exchange.request();

@@ -29,7 +29,8 @@ final class StatusPage {
     /**
      * Creates the page.
      *
-     * @param waitsFor supplies the problem that requires operator action, or the empty string if there is none
+     * @param waitReason supplies a description of any problem that requires operator action, or the empty string if
+     *     there is none
      */
     StatusPage(
             LeadershipStatus leadership,

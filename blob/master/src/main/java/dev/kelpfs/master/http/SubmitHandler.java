@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class SubmitHandler {
     private static final long MAX_BYTES = 256L << 20;
-    /** Allowance for the form's parts other than the file. */
+    /** Extra bytes allowed for multipart overhead and non-file fields. */
     private static final long FORM_BYTES = 1 << 20;
 
     private static final Duration ASSIGN_BUDGET = Duration.ofSeconds(30);
@@ -140,7 +140,7 @@ final class SubmitHandler {
     }
 
     /**
-     * Returns the query parameters that apply to the file rather than its placement. The volume server validates them.
+     * Returns the query string to pass on to the volume server, which validates it. Placement parameters are omitted.
      */
     private static String query(MasterParameters parameters) {
         StringBuilder query = new StringBuilder();

@@ -16,8 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The file in an upload body. In a form, it is the part with a file name, or the first part if none has one; otherwise
- * it is the whole body.
+ * The file in an upload request. For a multipart form, this is the part with a file name, or else the first part; for
+ * any other content type, it is the whole body.
  *
  * @param name the last component of the client-supplied file name
  * @param mime the content type as received, one char per byte, or empty if none
@@ -37,7 +37,7 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
      * Reads the body up to the start of the file content.
      *
      * @throws IOException if the body is malformed or truncated
-     * @throws HttpException 400 if it cannot contain a file
+     * @throws HttpException 400 if the body cannot contain a file
      */
     static SubmittedFile of(Request request) throws IOException {
         String type = request.header(HttpHeaderNames.CONTENT_TYPE).orElse("");
@@ -88,8 +88,8 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
     }
 
     /**
-     * Returns a reader for the current part, which reports the end only if the rest of the form contains nothing that
-     * would be lost.
+     * Returns a reader for the current part. Before signaling EOF, the reader validates the remaining parts, so that a
+     * second file is rejected rather than silently dropped.
      */
     private static BodyReader onlyFile(MultipartReader parts) {
         return target -> {

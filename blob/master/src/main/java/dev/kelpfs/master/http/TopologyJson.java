@@ -72,7 +72,7 @@ final class TopologyJson {
         return text.toString();
     }
 
-    /** Renders ids as ranges such as {@code 1-3 5-8}, with {@code ...} in place of those after the first hundred. */
+    /** Renders ids as ranges such as {@code 1-3 5-8}. Truncates the list with {@code ...} after 100 ids. */
     static String ranges(List<Integer> ids) {
         StringBuilder text = new StringBuilder();
         int shown = Math.min(ids.size(), MAX_LISTED_IDS);

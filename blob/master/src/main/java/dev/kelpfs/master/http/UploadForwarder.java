@@ -28,8 +28,9 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * Streams files to volume servers as they are received, without buffering them in memory. The outgoing form is only
- * terminated once the whole file has been received, so a volume server never stores a partial file. Thread-safe.
+ * Streams files to volume servers as they are received, without buffering them in memory. The closing multipart
+ * boundary is sent only after the whole file has been received, so a volume server never stores a partial file.
+ * Thread-safe.
  */
 public final class UploadForwarder implements AutoCloseable {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
@@ -99,7 +100,8 @@ public final class UploadForwarder implements AutoCloseable {
     private static Stored stored(String target, HttpResponse<byte[]> response) throws IOException {
         JsonNode json;
         try {
-            // Created on demand: the cost would slow down master startup, but is negligible for an upload.
+            // Create the mapper per call: doing so at startup would slow the master down, and the cost is negligible
+            // next to an upload.
             json = new ObjectMapper().readTree(response.body());
         } catch (JacksonException unreadable) {
             throw new IOException(

@@ -57,10 +57,7 @@ final class VacuumHandler {
         }
     }
 
-    /**
-     * Rejects the filter parameters that other endpoints accept, since this one would ignore them and compact all
-     * volumes.
-     */
+    /** Rejects filter parameters such as {@code collection}, because this endpoint always compacts all volumes. */
     private static void requireWholeCluster(MasterParameters parameters) {
         for (String name : List.of("collection", "dataCenter", "dataNode", "rack", "volumeId")) {
             if (parameters.text(name).isEmpty()) continue;

@@ -16,15 +16,19 @@ import org.slf4j.LoggerFactory;
  * Allocates file keys from blocks reserved in the replicated state. The next block is prefetched when the current one
  * is half used. Thread-safe; taking a key is non-blocking and lock-free.
  *
- * <p>Invariant: every allocated key is greater than every key reported in a heartbeat so far. If a heartbeat reports a
- * key that has not been allocated yet, reserved or not, the blocks are discarded and the next ones start far above it.
+ * <p>Invariant: every newly allocated key is greater than every key reported in a heartbeat so far. If a heartbeat
+ * reports a key that this master has not allocated yet, the reserved blocks are discarded and allocation resumes far
+ * above that key.
  */
 public final class FileKeys {
     /** Maximum number of keys per request: enough for any batch, but too few to exhaust the key space by accident. */
     public static final long MAX_COUNT = FileId.MAX_COUNT;
 
     private static final Logger LOG = LoggerFactory.getLogger(FileKeys.class);
-    /** Exceeds the number of keys that a not yet connected server can have stored since the state was lost. */
+    /**
+     * Number of keys to skip after a state loss. Exceeds any number of keys that a still-disconnected server could have
+     * stored since then.
+     */
     private static final long JUMP_KEYS = 1L << 32;
 
     private static final Numbering.Block EXHAUSTED = new SequentialKeys().block(1, 0);
@@ -37,7 +41,7 @@ public final class FileKeys {
     private final ReentrantLock lock = new ReentrantLock();
     /** Written only while holding {@code lock}. */
     private volatile Numbering.Block current = EXHAUSTED;
-    /** All keys up to this one are reserved or being skipped. Written only while holding {@code lock}. */
+    /** The highest key that has been reserved or is being skipped. Written only while holding {@code lock}. */
     private volatile long highWaterMark;
 
     @GuardedBy("lock")
@@ -78,7 +82,7 @@ public final class FileKeys {
      * Allocates consecutive keys.
      *
      * @param count 1 to {@link #MAX_COUNT}
-     * @return the first key, or empty if none are reserved, in which case a new block is requested
+     * @return the first key, or empty if no reserved keys remain, in which case a new block is requested
      */
     public OptionalLong take(long count) {
         if (count < 1 || count > MAX_COUNT)
@@ -105,8 +109,8 @@ public final class FileKeys {
         long floor;
         lock.lock();
         try {
-            // The server may also hold any smaller key. The high-water mark can be far above a block that was reserved
-            // before a skip.
+            // The server may also hold any smaller key, so check the blocks too: after a skip, they can be far below
+            // the high-water mark.
             boolean mayCollide = current.mayAllocateUpTo(key) || (nextBlock != null && nextBlock.mayAllocateUpTo(key));
             if (key <= highWaterMark && !mayCollide) return;
             floor = Math.max(highWaterMark, key);
@@ -148,7 +152,11 @@ public final class FileKeys {
         return markAdvance.awaitCommitted(highWaterMark);
     }
 
-    /** Switches to the next block. */
+    /**
+     * Switches to the prefetched block.
+     *
+     * @return false if no block is available yet, in which case a fetch is started
+     */
     private boolean switchBlock(Numbering.Block used) {
         lock.lock();
         try {

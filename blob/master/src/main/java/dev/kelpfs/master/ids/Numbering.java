@@ -1,8 +1,8 @@
 package dev.kelpfs.master.ids;
 
 /**
- * A numbering scheme for file keys: their order and how many are reserved at a time. Source: docs/protocol/master.md,
- * File keys.
+ * A numbering scheme for file keys, which defines their order and the reservation block size. Source:
+ * docs/protocol/master.md, File keys.
  */
 public sealed interface Numbering permits SequentialKeys, SnowflakeKeys {
     /** Returns the number of keys per block. */

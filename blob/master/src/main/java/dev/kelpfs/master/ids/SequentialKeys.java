@@ -2,7 +2,7 @@ package dev.kelpfs.master.ids;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Consecutive keys starting at 1. */
+/** Numbering scheme that allocates consecutive keys, starting at 1. */
 public record SequentialKeys() implements Numbering {
     private static final long BLOCK_KEYS = 100_000;
 

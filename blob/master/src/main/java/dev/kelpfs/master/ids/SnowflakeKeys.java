@@ -40,10 +40,10 @@ public record SnowflakeKeys(int node, InstantSource clock) implements Numbering 
     }
 
     /**
-     * Creates the scheme for a master.
+     * Creates the numbering scheme for a master.
      *
-     * @param configured the configured node id, or 0 to use an FNV-1a hash of the master's name, which may collide with
-     *     another master's
+     * @param configured the configured node id, or 0 to derive it from an FNV-1a hash of the master's name, which is
+     *     not guaranteed to be unique
      */
     public static SnowflakeKeys of(int configured, String master, InstantSource clock) {
         if (configured != 0) return new SnowflakeKeys(configured, clock);
@@ -68,7 +68,8 @@ public record SnowflakeKeys(int node, InstantSource clock) implements Numbering 
     }
 
     /**
-     * Returns the smallest key at or above {@code free} that has this node id and leaves space for {@code count} steps.
+     * Returns the smallest key at or above {@code free} that has this node id and is followed by enough sequence
+     * numbers for {@code count} keys.
      */
     private long nextWithNode(long free, long count) {
         long firstOfMilli = (free & ~WITHIN_MILLI) | (long) node << NODE_SHIFT;

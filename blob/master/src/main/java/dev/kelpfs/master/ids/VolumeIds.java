@@ -17,11 +17,11 @@ import org.slf4j.LoggerFactory;
 public final class VolumeIds {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeIds.class);
     private static final int JUMP_IDS = 1000;
-    /** Larger ids in heartbeats are ignored, because too few ids would remain above them. */
+    /** Larger volume ids in heartbeats are ignored, because skipping past them would nearly exhaust the id space. */
     private static final long MAX_USABLE_ID = 0xffff_ffffL - (1 << 20);
 
     private final StateLog log;
-    /** All ids up to this one are reserved or being skipped. */
+    /** The highest volume id that has been reserved or is being skipped. */
     private final AtomicLong highWaterMark;
 
     private final HighWaterMarkAdvance markAdvance;
@@ -68,8 +68,8 @@ public final class VolumeIds {
         long id = Integer.toUnsignedLong(volumeId);
         long before = highWaterMark.get();
         if (id <= before || id > MAX_USABLE_ID) return;
-        // One heartbeat can report many such ids. Only the first caller advances the mark; the others see the new
-        // value.
+        // A heartbeat can report many unknown ids. The CAS winner advances the mark; the other callers retry against
+        // the new value.
         if (!highWaterMark.compareAndSet(before, id + JUMP_IDS)) {
             observe(volumeId);
             return;

@@ -28,7 +28,7 @@ public final class AdminLocks {
     private static final int MAX_NAME_CHARS = 256;
     /** Client descriptions are truncated to this length. */
     private static final int MAX_TEXT_CHARS = 1024;
-    /** The upper 32 bits of a token stay the same until another client acquires the lock. */
+    /** Bit offset of the ownership id: the upper 32 bits of a token, which stay the same across renewals. */
     private static final int HOLD_SHIFT = 32;
 
     private static final long HOLDS = 1L << 31;
@@ -43,7 +43,10 @@ public final class AdminLocks {
          * @param sinceEpochNanos wall-clock time of the grant, in nanoseconds since the epoch
          */
         record Leased(long token, long sinceEpochNanos) implements Outcome {
-            /** Returns whether the lock was held by no other client between the two leases. */
+            /**
+             * Returns whether this lease is an uninterrupted renewal of the given lease, with no other holder in
+             * between.
+             */
             public boolean continues(Leased before) {
                 return token >>> HOLD_SHIFT == before.token >>> HOLD_SHIFT;
             }
@@ -69,7 +72,7 @@ public final class AdminLocks {
     /**
      * A granted lease.
      *
-     * @param previous the proof sent with the request; if the response is lost, this is all the client has
+     * @param previous the proof sent with the request; still accepted, in case the client never received the response
      */
     private record Lease(Proof current, Proof previous, long leasedNanos, long term, String client, String message) {}
 
@@ -104,7 +107,7 @@ public final class AdminLocks {
             String name, String client, String message, long previousToken, long previousSince) {
         checkName(name);
         Proof previous = new Proof(previousToken, previousSince);
-        // An expired lease is kept until another client requests the lock.
+        // The previous holder may renew an expired lease, as long as no other client has acquired the lock.
         Optional<Lease> own = Optional.ofNullable(leases.get(name))
                 .filter(lease -> lease.term == term.getAsLong() && matches(lease, previous));
         Optional<Lease> others = own.isPresent() ? Optional.empty() : validLease(name);

@@ -35,7 +35,9 @@ public final class MasterMetrics {
     private final LongAdder slowClients;
     private final LongAdder failedAssignments;
 
-    /** Registers the metrics that do not depend on other components. Only one master can use a registry. */
+    /**
+     * Registers the metrics that do not depend on other components. Each master needs a separate Prometheus registry.
+     */
     public MasterMetrics(PrometheusRegistry registry, Instant start) {
         this.registry = registry;
         heartbeats = plainCounter("received_heartbeats", "heartbeats received, by type");
@@ -81,7 +83,7 @@ public final class MasterMetrics {
                 .help("1 if this master is the leader")
                 .callback(gauge -> gauge.call(isLeader.getAsBoolean() ? 1 : 0))
                 .register(registry);
-        // One collector for all three, because scanning the volumes of a large cluster is slow.
+        // Use a single collector for all three gauges, so that each scrape scans the volumes only once.
         MultiCollector layoutCollector = () -> {
             List<LayoutUse> now = layouts.get();
             return new MetricSnapshots(

@@ -5,8 +5,8 @@ package dev.kelpfs.master.placement;
  *
  * @param nodeId unique server id
  * @param host the machine; replicas are spread across hosts where possible, because servers on one host fail together
- * @param freeSlots number of additional volumes it can hold; may be negative
- * @param unavailability why it currently accepts no volumes, even with free slots
+ * @param freeSlots number of additional volumes the server can hold; may be negative
+ * @param unavailability why the server currently accepts no volumes, even if it has free slots
  */
 public record CandidateNode(
         String nodeId,

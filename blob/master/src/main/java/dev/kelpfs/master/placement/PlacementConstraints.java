@@ -5,7 +5,7 @@ import dev.kelpfs.core.ReplicaPlacement;
 
 /**
  * Placement constraints for a volume's replicas. Data center, rack and server apply only to the main replica; an empty
- * value matches any.
+ * value means no constraint.
  *
  * @param diskType disk type for all replicas; callers pass only candidates of this type
  * @param dataNode id of the server for the main replica

@@ -73,8 +73,8 @@ public final class PlacementRule {
     }
 
     /**
-     * Checks whether the known servers could satisfy the constraints if they were all empty. If not, the result carries
-     * the reason.
+     * Checks whether the known servers could satisfy the constraints, ignoring capacity. A failed result includes the
+     * reason.
      */
     public static PlacementResult possible(
             List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
@@ -85,7 +85,7 @@ public final class PlacementRule {
         return choose(emptied, constraints, random);
     }
 
-    /** Returns whether these servers can hold a volume's replicas, at most one each. */
+    /** Returns whether these servers can hold all of a volume's replicas, with at most one replica per server. */
     static boolean canPlace(List<CandidateNode> free, PlacementConstraints constraints) {
         return !new Tree(free).mainRacks(constraints).isEmpty();
     }

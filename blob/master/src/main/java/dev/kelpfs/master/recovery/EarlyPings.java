@@ -27,7 +27,7 @@ public final class EarlyPings {
     private static final int MAX_SERVERS = 10;
 
     private static final Duration PING_TIMEOUT = Duration.ofSeconds(1);
-    /** Results older than this are stale. */
+    /** Maximum age of a usable ping result. */
     private static final Duration RESULT_TTL = Duration.ofSeconds(2);
 
     private final StateLog log;
@@ -99,11 +99,11 @@ public final class EarlyPings {
     }
 
     /**
-     * Waits for the ping sent to a server during the election, or sends one if there is none. Each result is consumed
-     * once.
+     * Waits for the ping sent to a server during the election, or sends a new ping if there is no recent result. Each
+     * result is consumed once.
      *
-     * @throws StatusRuntimeException if the server did not respond or refused; see the status
-     * @throws IllegalArgumentException if its address cannot be parsed
+     * @throws StatusRuntimeException if the ping timed out or the connection was refused
+     * @throws IllegalArgumentException if the server's address cannot be parsed
      */
     void await(RegisteredNode node) throws InterruptedException {
         Result early = results.remove(node.getId());

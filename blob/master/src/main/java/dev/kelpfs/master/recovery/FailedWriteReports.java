@@ -29,7 +29,7 @@ public final class FailedWriteReports implements AutoCloseable {
     private final VolumeServerCalls servers;
     private final Ticker ticker;
     private final ExecutorService threads;
-    /** Guarded by its own monitor. */
+    /** Limits concurrent and repeated pings. Guarded by its own monitor. */
     @GuardedBy("rateLimit")
     private final PingRateLimit rateLimit = new PingRateLimit(MAX_CONCURRENT, MIN_INTERVAL);
 
@@ -100,7 +100,7 @@ public final class FailedWriteReports implements AutoCloseable {
         }
     }
 
-    /** Stops removing servers, because the topology belongs to a term that has ended. */
+    /** Stops removing servers from the topology. Called when the leader's term ends. */
     @Override
     public void close() {
         closed = true;

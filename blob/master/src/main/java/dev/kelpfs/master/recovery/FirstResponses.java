@@ -9,8 +9,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Waits for the first of several servers to respond, then briefly for the rest. One server is enough for writes, and
- * refused connections fail immediately. Thread-safe.
+ * Waits until one of several servers is reachable, then briefly for the remaining responses. One live server is enough
+ * to accept writes, and refused connections are reported immediately. Thread-safe.
  */
 final class FirstResponses {
     private final int expected;

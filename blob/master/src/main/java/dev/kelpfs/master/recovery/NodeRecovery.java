@@ -18,26 +18,33 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Determines which volume servers from the previous leader's term are still up. Servers that the registry lists as up
- * are presumed up until their heartbeat stream confirms it. A server is removed immediately if it refuses connections,
- * and after a timeout if it does not respond. A server that responds gets more time to open its stream.
+ * are presumed up until they open a heartbeat stream. A server is removed immediately if it refuses connections, and
+ * after a timeout if it does not respond. A server that responds to pings gets more time to open its stream.
  */
 public final class NodeRecovery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeRecovery.class);
     private static final Duration PING_INTERVAL = Duration.ofMillis(500);
     private static final Duration MAX_ROUND_TIME = PING_INTERVAL.plusSeconds(1);
-    /** Kelp servers reconnect immediately, but in a large cluster the reconnects keep them and this master busy. */
+    /**
+     * Base reconnect timeout for Kelp servers. They reconnect immediately, but a large cluster causes a reconnect
+     * storm, so {@link #TIMEOUT_PER_SERVER} is added per server.
+     */
     private static final Duration KELP_BASE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration TIMEOUT_PER_SERVER = Duration.ofMillis(30);
-    /** SeaweedFS servers take up to 11 s to reconnect, as may any server that responds but is busy. */
+    /**
+     * Maximum wait for a server to reconnect. SeaweedFS servers take up to 11 s, and busy servers can be just as slow.
+     */
     private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
     private static final Duration FIRST_RESPONSE_WAIT = Duration.ofMillis(100);
     private static final Duration OTHER_RESPONSES_WAIT = Duration.ofMillis(20);
-    /** Writes to a replicated volume go to all its servers, so every response matters. */
+    /** Longer wait for replicated clusters, where a write needs all of a volume's servers to be up. */
     private static final Duration REPLICATED_RESPONSES_WAIT = FIRST_RESPONSE_WAIT;
 
-    /** Number of servers pinged concurrently. In a large cluster, most have reconnected before their turn comes. */
+    /**
+     * Number of servers pinged concurrently. In a large cluster, most servers reconnect before their batch is pinged.
+     */
     private static final int PING_BATCH_SIZE = 50;
 
     private static final Duration PING_BATCH_INTERVAL = Duration.ofMillis(100);
@@ -47,11 +54,11 @@ public final class NodeRecovery implements AutoCloseable {
     private final EarlyPings pings;
     private final Ticker ticker;
     private final ExecutorService threads;
-    /** Insertion-ordered, because identity-hash order would differ between simulation runs with the same seed. */
+    /** Running ping threads in insertion order. Identity hash order would make seeded simulations nondeterministic. */
     private final Set<Thread> pingThreads = new CopyOnWriteArraySet<>();
 
     private volatile boolean closed;
-    /** Confined to the thread that calls {@link #begin}. */
+    /** Tracks the first ping results. Confined to the thread that calls {@link #begin}. */
     private FirstResponses firstResponses;
 
     /**
@@ -125,7 +132,7 @@ public final class NodeRecovery implements AutoCloseable {
                     return;
                 }
                 ticker.sleep(PING_INTERVAL);
-                // Do not count a pause of this master against the server.
+                // Cap each round's duration, so that a pause on this master does not count toward the server's timeout.
                 Duration round = ticker.since(last);
                 waited = waited.plus(round.compareTo(MAX_ROUND_TIME) < 0 ? round : MAX_ROUND_TIME);
                 last = ticker.nanos();

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rate limiter for pings. A server is not pinged while a ping to it is in flight, too soon after the previous one, or
- * while too many other pings are in flight. Uses no clock or threads. Not thread-safe.
+ * Rate limiter for pings. Allows one in-flight ping per server, enforces a minimum interval between pings to the same
+ * server, and caps the total in flight. Uses no clock or threads. Not thread-safe.
  */
 final class PingRateLimit {
     private final int maxConcurrent;

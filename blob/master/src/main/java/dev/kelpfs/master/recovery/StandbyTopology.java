@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The topology this master will start with if elected: the servers that the registry lists as up, and their volumes. It
- * is kept in sync with the registry while this master is a follower, because building it takes seconds in a large
- * cluster. Thread-safe.
+ * The topology this master will start with if elected: the servers that the registry lists as up, and their volumes.
+ * Followers keep it in sync with the registry, because building it from scratch takes seconds in a large cluster.
+ * Thread-safe.
  */
 public final class StandbyTopology implements AutoCloseable {
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
@@ -27,7 +27,7 @@ public final class StandbyTopology implements AutoCloseable {
     private final PeriodicTask task;
 
     private final ReentrantLock lock = new ReentrantLock();
-    /** Guarded by {@code lock}. */
+    /** The standby topology. Guarded by {@code lock}. */
     private LiveTopology prepared;
     /** Snapshot of the nodes last copied into {@link #prepared}. */
     @GuardedBy("lock")
@@ -73,7 +73,9 @@ public final class StandbyTopology implements AutoCloseable {
         }
     }
 
-    /** Copies one server at a time, because lookups are blocked during the read. */
+    /**
+     * Copies a server from the registry. Servers are copied one at a time, because reading the state blocks lookups.
+     */
     private void copy(String nodeId) {
         Runnable put = log.read(state -> {
             Registry registry = state.registry();

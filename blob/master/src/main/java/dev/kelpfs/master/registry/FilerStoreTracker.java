@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the metadata stores that filers have served in this cluster. Data can belong to a file whose filer is stopped,
- * so anything that deletes apparently orphaned data must know whether every store is currently served. Thread-safe.
+ * Tracks the metadata stores that filers have served in this cluster. Volume data may be referenced only by a stopped
+ * filer, so orphan cleanup must first check that every store is online. Thread-safe.
  */
 public final class FilerStoreTracker {
     private static final Logger LOG = LoggerFactory.getLogger(FilerStoreTracker.class);
@@ -40,7 +40,7 @@ public final class FilerStoreTracker {
     /** Registry keys of the stores served at any point during this term. */
     @GuardedBy("this")
     private final Set<String> seen = new HashSet<>();
-    /** Keys being removed, which a change based on an earlier read of the state must not resurrect. */
+    /** Keys of stores that are being removed. Prevents a change based on a stale read from resurrecting them. */
     @GuardedBy("this")
     private final Set<String> removed = new HashSet<>();
     /** The last change proposed by {@link #reconcile}. */
@@ -59,10 +59,11 @@ public final class FilerStoreTracker {
     }
 
     /**
-     * Proposes any registry changes to the log. Call when a filer connects, and every few seconds because proposals can
-     * fail. Never blocks.
+     * Proposes any registry changes to the log. Call when a filer connects, and periodically to retry failed proposals.
+     * Never blocks.
      *
-     * @param gracePeriodOver whether this master has been leader long enough to consider unconnected filers offline
+     * @param gracePeriodOver whether this master has been leader long enough to treat filers that have not connected as
+     *     offline
      */
     public synchronized void reconcile(boolean gracePeriodOver) {
         Map<String, List<RegisteredFiler>> served = served();
@@ -123,7 +124,8 @@ public final class FilerStoreTracker {
     }
 
     /**
-     * Removes a metadata store that is permanently gone. If a filer serves it again, it is registered as new.
+     * Removes a permanently lost metadata store from the registry. If a filer serves the store again, it is registered
+     * as new.
      *
      * @param filer the filer's HTTP {@code host:port}, or its store signature in hex
      * @throws IOException with the reason if nothing was removed
@@ -207,7 +209,10 @@ public final class FilerStoreTracker {
         return served;
     }
 
-    /** Filers in a group replicate each other's metadata. Kelp filers without a group are standalone. */
+    /**
+     * Returns whether a connected filer in the same group has a replica of the offline filer's metadata. Kelp filers
+     * without a group are standalone.
+     */
     private static boolean hasReplica(RegisteredFiler offline, List<ClusterMembers.Filer> connected) {
         return !offline.getGroup().isEmpty()
                 && connected.stream().anyMatch(filer -> filer.group().equals(offline.getGroup()));
@@ -222,7 +227,10 @@ public final class FilerStoreTracker {
         return http(filer) + (filer.getGroup().isEmpty() ? "" : " in group " + filer.getGroup());
     }
 
-    /** SeaweedFS filers may report arbitrary text as their address. */
+    /**
+     * Returns the filer's HTTP address, or the raw value if it cannot be parsed. SeaweedFS filers may report arbitrary
+     * text.
+     */
     private static String http(RegisteredFiler filer) {
         try {
             return ServerAddress.parse(filer.getAddress()).http();

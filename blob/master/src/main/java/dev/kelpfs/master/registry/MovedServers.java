@@ -43,7 +43,7 @@ public final class MovedServers {
         if (down.isEmpty()) return;
         Map<String, String> holders = topology.directoryHolders();
         for (RegisteredNode node : down) {
-            // The server itself has reconnected, and the registry has not been updated yet.
+            // The server has reconnected under its old id; the registry is just stale.
             if (holders.containsValue(node.getId())) continue;
             String successor = holders.get(node.getDirectoryIds(0));
             if (successor != null && holders.keySet().containsAll(node.getDirectoryIdsList())) forget(node, successor);
@@ -57,14 +57,14 @@ public final class MovedServers {
                         .filter(topology::isMissed)
                         .toList();
         LOG.info("Volume server {} rejoined as {}; removing its old entry", node.getId(), successor);
-        // The log preserves this order. The next check retries any failure.
+        // The log applies these commands in order. The next check retries after any failure.
         StateCommands.splitRegistryChange(
                         ChangeRegistry.newBuilder().addAllMissing(missing).build())
                 .forEach(log::propose);
         last = log.propose(StateCommands.forget(node.getId()));
     }
 
-    /** Returns all of the server's volumes as missing-volume records for its successor. */
+    /** Returns a missing-volume record for each of the old server's volumes, attributed to its successor. */
     private static List<MissingVolume> volumes(Registry registry, String nodeId, String successor, long now) {
         return Stream.of(
                         registry.replicas(nodeId).stream()

@@ -43,12 +43,12 @@ public final class NodeRemoval {
     }
 
     /**
-     * Removes a server and its volumes from the registry. If it reconnects, it is registered as a new server along with
+     * Removes a server and its volumes from the registry. If the server reconnects, it is registered as new along with
      * its volumes.
      *
      * @param url the server's HTTP {@code host:port}
      * @param force remove the server even if it responds, or if it holds volumes or shards that no live server has
-     * @return the number of volumes it was known to hold
+     * @return the number of volumes that the server was known to hold
      * @throws IOException with the reason and a remedy if the server was not removed
      */
     public int forget(String url, boolean force) throws IOException, InterruptedException {
@@ -80,7 +80,8 @@ public final class NodeRemoval {
     public int forgetMissing(String url) throws IOException, InterruptedException {
         RegisteredNode node = registered(url);
         boolean isConnected = topology.location(node.getId()).isPresent();
-        // A volume dropped before it is recorded as missing would immediately be marked missing again.
+        // Wait until the server's missing volumes are recorded, or they would be marked missing again right after being
+        // dropped.
         if (isConnected && !(topology.hasCompleteShards(node.getId()) && registryUpdater.isCurrent(node.getId()))) {
             throw new IOException("volume server " + url
                     + " has just connected and its missing volumes are not known yet; retry in ten seconds");
@@ -123,8 +124,8 @@ public final class NodeRemoval {
     }
 
     /**
-     * Finds a server by address. If several are registered at that address, prefers one that is down, since a server
-     * whose id changed counts as new.
+     * Finds a server by address. A server whose id changed leaves several entries at one address, in which case an
+     * entry that is down is preferred.
      */
     private static Optional<RegisteredNode> find(Registry registry, String url) {
         return registry.nodes().stream()
@@ -159,7 +160,10 @@ public final class NodeRemoval {
         return registry.holders(volume).stream().anyMatch(holder -> !holder.equals(nodeId) && registry.isUp(holder));
     }
 
-    /** Servers do not report how many shards a volume can lose, so every shard is treated as essential. */
+    /**
+     * Describes the shards that no other live server has. Servers do not report how many shards a volume can lose, so
+     * every shard is treated as essential.
+     */
     private static String soleShards(Registry registry, RegisteredShards held) {
         int elsewhere = registry.shardHolders(held.getVolumeId()).stream()
                 .filter(holder -> !holder.equals(held.getNodeId()) && registry.isUp(holder))

@@ -44,17 +44,23 @@ public final class RegistryUpdater implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RegistryUpdater.class);
     /** Maximum number of servers diffed in one round. */
     private static final int NODES_PER_ROUND = 8;
-    /** Doubles after each consecutive failure. Starts short because new volumes are not writable until the commit. */
+    /**
+     * Initial retry backoff, doubled after each consecutive failure. Kept short because new volumes are not writable
+     * until the commit succeeds.
+     */
     private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
 
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
     private static final int MAX_LISTED_VOLUMES = 20;
 
-    /** Waits until no id reported by any server can be allocated again, even by another leader. */
+    /**
+     * Barrier that ensures all ids reported by volume servers are durably reserved, so that no leader can allocate them
+     * again.
+     */
     @FunctionalInterface
     public interface ReportedIds {
         /**
-         * Waits for the commit.
+         * Waits until the reported ids are committed.
          *
          * @return false if the ids could not be committed
          */
@@ -112,7 +118,7 @@ public final class RegistryUpdater implements AutoCloseable {
                 .toList());
     }
 
-    /** Rechecks servers with missing volumes, which may have expired or gained replicas elsewhere. */
+    /** Rechecks servers with missing volumes, because those volumes may have expired or gained replicas elsewhere. */
     public void compareIncompleteServers() {
         log.read(state -> state.registry().missing().stream()
                         .map(MissingVolume::getNodeId)
@@ -121,7 +127,10 @@ public final class RegistryUpdater implements AutoCloseable {
                 .forEach(this::compare);
     }
 
-    /** Returns false if the server has a known but uncommitted change, such as missing volumes. */
+    /**
+     * Returns whether the registry is up to date for the server, with no uncommitted changes such as newly missing
+     * volumes.
+     */
     boolean isCurrent(String nodeId) {
         ChangeRegistry.Builder remaining = ChangeRegistry.newBuilder();
         compare(nodeId, remaining);
@@ -129,7 +138,8 @@ public final class RegistryUpdater implements AutoCloseable {
     }
 
     /**
-     * Returns the ids of servers that held volumes of the collection and are now disconnected or running without them.
+     * Returns the ids of servers that held volumes of the collection and are now disconnected or no longer report those
+     * volumes.
      */
     public List<String> disconnectedHolders(String collection) {
         List<String> holders = log.read(state -> state.registry().nodes().stream()
@@ -193,7 +203,7 @@ public final class RegistryUpdater implements AutoCloseable {
             BiFunction<Registry, String, Stream<String>> nodeCollections, Predicate<MissingVolume> volumeFilter) {
         List<String> nodes = log.read(state ->
                 state.registry().nodes().stream().map(RegisteredNode::getId).toList());
-        // Runs outside the state lock, because the topology has its own lock.
+        // Query the topology outside the state lock, to avoid holding both locks.
         List<String> absent =
                 nodes.stream().filter(id -> topology.location(id).isEmpty()).toList();
         return log.read(state -> Stream.concat(
@@ -259,8 +269,8 @@ public final class RegistryUpdater implements AutoCloseable {
         ChangeRegistry.Builder change = ChangeRegistry.newBuilder();
         for (String id : nodeIds) compare(id, change);
         if (isEmpty(change)) return true;
-        // Otherwise the next leader could reallocate keys and write them to these volumes before their server reports
-        // its largest key.
+        // Commit the reported ids first. Otherwise the next leader could reuse keys in these volumes before their
+        // server reports its largest key.
         if (change.getReplicasCount() + change.getShardsCount() > 0 && !seenIds.areCommitted()) return false;
         try {
             for (MasterCommand part : StateCommands.splitRegistryChange(change.build()))
@@ -278,7 +288,7 @@ public final class RegistryUpdater implements AutoCloseable {
         for (String id : nodeIds) {
             ChangeRegistry.Builder remaining = ChangeRegistry.newBuilder();
             compare(id, remaining);
-            // Any remaining difference was introduced during the commit.
+            // The topology changed during the commit; schedule another round.
             if (!isEmpty(remaining)) compare(id);
         }
         return true;
@@ -312,7 +322,7 @@ public final class RegistryUpdater implements AutoCloseable {
     private void compare(String nodeId, ChangeRegistry.Builder change) {
         Registration registered = log.read(state -> registration(state.registry(), nodeId));
         topology.compareWithRegistry(nodeId, registered, clock.instant().getEpochSecond(), change);
-        // Virtual threads are not preempted, and comparing thousands of volumes is slow.
+        // Yield explicitly: virtual threads are not preempted, and comparing thousands of volumes is slow.
         Thread.yield();
     }
 

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class AutoRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AutoRepair.class);
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(5);
-    /** Number of steps per worker between two scans. */
+    /** Maximum number of repair steps per worker in each scan. */
     private static final int BATCH_SIZE = 4;
 
     private final RepairSettings settings;
@@ -59,8 +59,8 @@ public final class AutoRepair implements AutoCloseable {
      * @param repairable the connected servers and the volumes that may need repair
      * @param all the connected servers and all volumes; slow in a large cluster
      * @param isAwaited whether a disconnected server holds a replica of the volume
-     * @param placementDoubt why the volume's desired replica count is uncertain; empty if it is certain
-     * @param pauseReason why repair is paused on a suspected network failure; empty if not paused
+     * @param placementDoubt why the volume's desired replica count is uncertain; empty if the count is known
+     * @param pauseReason why repair is paused because of a suspected network failure; empty if not paused
      */
     public record Cluster(
             BooleanSupplier isComplete,
@@ -167,7 +167,7 @@ public final class AutoRepair implements AutoCloseable {
         return control.overrides().pauseReason().or(cluster.pauseReason).orElse("");
     }
 
-    /** Blocks deletions while the desired replica count is uncertain. */
+    /** Blocks the removal of surplus replicas while the desired replica count is uncertain. */
     private VolumeStep blockUncertainTrim(VolumeStep step) {
         String doubt = step instanceof VolumeStep.Trim
                 ? cluster.placementDoubt.apply(step.volume().id())
@@ -188,7 +188,7 @@ public final class AutoRepair implements AutoCloseable {
                 .orElse(step);
     }
 
-    /** Reconciles replicas that differ even though they are not being written to. */
+    /** Reconciles diverged replicas of idle volumes. */
     private void compareReplicas() throws InterruptedException {
         RepairOrder<ReplicatedVolume> order = new RepairOrder<>(
                         comparison.find(cluster.all.get()), List.<ReplicatedVolume>of())

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Distinguishes server failures from a network partition. Servers that are lost together will probably return together,
- * so re-replicating all their volumes would only add load to the rest. Stateless.
+ * Heuristic that distinguishes server failures from a network partition. Servers that disappear together will probably
+ * return together, so re-replicating their volumes would needlessly load the remaining servers. Stateless.
  */
 public final class NetworkLoss {
     /** Repair is paused if more than a third of the servers are down. */

@@ -8,10 +8,11 @@ import java.util.function.Supplier;
 /**
  * A planned repair of one volume, as shown to administrators.
  *
- * @param source id of the server to copy from; this and {@code target} are empty unless there is exactly one copy
+ * @param source id of the server to copy from; {@code source} and {@code target} are empty unless the repair is a
+ *     single volume copy
  * @param bytes number of bytes to copy; 0 if unknown
- * @param isShort whether the repair only adds missing files to replicas; such repairs cannot be postponed, because some
- *     reads would miss those files in the meantime
+ * @param isReconciliation whether the repair only adds missing files to existing replicas; such repairs cannot be
+ *     postponed, because some reads would miss those files in the meantime
  * @param text describes the problem and the action; built lazily, since there may be very many repairs
  */
 record PlannedRepair(

@@ -19,12 +19,12 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Lets administrators inspect and control the leader's repairs. Everything except the ordering is kept in the
- * replicated state, so it survives restarts and leader changes. Thread-safe.
+ * Lets administrators inspect and control the leader's repairs. All overrides except prioritization are kept in the
+ * replicated state, so they survive restarts and leader changes. Thread-safe.
  */
 public final class RepairControl {
     private static final Duration MAX_POSTPONEMENT = Duration.ofDays(7);
-    /** Generous, since a server quickly notices that a copy has been cancelled. */
+    /** How long to wait for a cancelled repair to stop. Servers normally abort a copy much sooner. */
     private static final Duration CANCEL_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -67,7 +67,7 @@ public final class RepairControl {
                         || !overrides.isPostponed(volume, clock.instant().getEpochSecond()));
     }
 
-    /** Like {@link #mayStart}, but for short repairs, which cannot be postponed. */
+    /** Like {@link #mayStart}, but for replica reconciliations, which cannot be postponed. */
     boolean mayStartShort(RepairList list, VolumeId volume) {
         return !overrides().isPaused() && list.mayStart(volume);
     }
@@ -120,8 +120,7 @@ public final class RepairControl {
     private String limit(long bytesPerSecond) throws IOException {
         if (bytesPerSecond < 0) throw new IOException("rate limit must be at most 2^63 - 1 bytes per second");
         commit(overrides -> overrides.limited(bytesPerSecond));
-        return "new copies will be limited to "
-                + (bytesPerSecond == 0
+        return "new repair transfers will be limited to " + (bytesPerSecond == 0
                         ? "the rate configured on the masters (-repairMBps)"
                         : (bytesPerSecond >> MEBI_SHIFT) + " MiB/s each");
     }
@@ -142,8 +141,8 @@ public final class RepairControl {
     }
 
     /**
-     * Clears the postponement of a prioritized volume, so that its next repair, which would mean another lost replica,
-     * is not delayed either.
+     * Clears the postponement of a prioritized volume, so that a later repair, after another replica is lost, is not
+     * delayed.
      */
     private void clearPostponement(VolumeId volume) throws IOException {
         long now = clock.instant().getEpochSecond();

@@ -19,7 +19,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tracks the running, queued and finished repairs of one kind, for display to administrators. Thread-safe. */
+/**
+ * Tracks the running, queued and finished repairs of one kind (replicas or shards), for display to administrators.
+ * Thread-safe.
+ */
 final class RepairList {
     private static final Logger LOG = LoggerFactory.getLogger(RepairList.class);
     private static final int MAX_HISTORY = 50;
@@ -73,9 +76,9 @@ final class RepairList {
     }
 
     /**
-     * Installs a new plan. No repair is running when this is called.
+     * Replaces the current plan. Must not be called while a repair is running.
      *
-     * @param reason why repair is paused; empty if it is not
+     * @param reason why repair is paused; empty if not paused
      * @param planned the repairs, in start order
      * @param problems one message for each problem that needs an administrator
      */
@@ -93,7 +96,7 @@ final class RepairList {
     /**
      * Marks a repair as running.
      *
-     * @param cancellation empty for short repairs
+     * @param cancellation the cancellation handle; empty for replica reconciliations
      */
     synchronized void begin(PlannedRepair repair, Optional<Cancellation> cancellation) {
         waiting.remove(repair.volume());
@@ -126,7 +129,7 @@ final class RepairList {
                 : isCancelled ? RepairState.REPAIR_CANCELLED : RepairState.REPAIR_FAILED;
         VolumeRepair.Builder entry =
                 known == null ? VolumeRepair.newBuilder().setVolumeId(volume.bits()) : message(known);
-        // Server errors caused by the cancellation are not worth showing.
+        // For a cancelled repair, keep the description and drop the error that the cancellation caused.
         finished.addFirst(entry.setState(state)
                 .setText(isCancelled && !isDone ? entry.getText() : text)
                 .setEpochSeconds(clock.instant().getEpochSecond())
@@ -140,7 +143,7 @@ final class RepairList {
         return Set.copyOf(prioritized);
     }
 
-    /** Returns false while other volumes have priority. */
+    /** Returns whether the volume's repair may start: either it is prioritized or no volume is. */
     synchronized boolean mayStart(VolumeId volume) {
         return prioritized.isEmpty() || prioritized.contains(volume);
     }
@@ -172,7 +175,7 @@ final class RepairList {
         return running.containsKey(volume);
     }
 
-    /** Returns whether the volume's running or queued repair is a short one, which cannot be postponed. */
+    /** Returns whether the volume's running or queued repair is a replica reconciliation, which cannot be postponed. */
     synchronized boolean isShort(VolumeId volume) {
         Running known = running.get(volume);
         PlannedRepair repair = known == null ? waiting.get(volume) : known.repair;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * thread renews the lease until the lock is closed. Thread-safe.
  */
 final class RepairLock implements AutoCloseable {
-    /** The lock name that shells use. */
+    /** Name of the admin lock, shared with {@code weed shell}. */
     private static final String NAME = "shell";
 
     private static final String CLIENT = "the master leader";
@@ -56,8 +56,8 @@ final class RepairLock implements AutoCloseable {
     }
 
     /**
-     * Returns whether the lease is still valid. Also false while a renewal is overdue, since another client could then
-     * acquire the lock.
+     * Returns whether the lease is still valid. Returns false while a renewal is overdue, since another client could
+     * then acquire the lock.
      */
     boolean isHeld() {
         AdminLocks.Outcome.Leased held = lease.get();
@@ -72,7 +72,7 @@ final class RepairLock implements AutoCloseable {
                         locks.lease(NAME, CLIENT, "restoring volume replicas", held.token(), held.sinceEpochNanos());
                 if (renewed instanceof AdminLocks.Outcome.Leased now) {
                     if (now.continues(held) && lease.compareAndSet(held, now)) continue;
-                    // Another client held the lock in between, or this lock was closed.
+                    // Release the new lease: either another client held the lock in between, or this lock was closed.
                     locks.release(NAME, now.token(), now.sinceEpochNanos());
                 }
                 lease.compareAndSet(held, null);

@@ -39,7 +39,7 @@ record RepairOverrides(RepairInstructions message, Map<VolumeId, Long> postponed
     }
 
     /**
-     * Returns the rate limit for each copy.
+     * Returns the rate limit for each volume copy, in bytes per second.
      *
      * @param defaultRate the limit to use if there is no override
      */

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Decides which steps of a plan are due, meaning their cause has persisted long enough. Tracks only how long each
- * volume has needed its step and which steps have failed. Not thread-safe.
+ * Decides which steps of a repair plan are due, meaning that the problem has outlasted its grace period. Tracks only
+ * how long each step has been pending and which steps have failed. Not thread-safe.
  */
 final class RepairSchedule {
     private static final long INITIAL_BACKOFF_NANOS = Duration.ofSeconds(30).toNanos();
@@ -26,9 +26,9 @@ final class RepairSchedule {
     private Map<VolumeId, Wait> waiting = new HashMap<>();
 
     /**
-     * A step's grace period.
+     * The start of a step's grace period.
      *
-     * @param kind the step type; a different type restarts the wait
+     * @param kind the step type; the grace period restarts if the type changes
      */
     private record Wait(Class<? extends VolumeStep> kind, long sinceNanos) {}
 
@@ -102,7 +102,7 @@ final class RepairSchedule {
         failures.put(step.volume().id(), new Failure(before.count + 1, nowNanos, targets));
     }
 
-    /** Returns the servers that failed to take a replica of the volume since its last successful step. */
+    /** Returns the target servers on which copying the volume has failed since its last successful step. */
     Set<ServerAddress> failedTargets(VolumeId volume) {
         Failure last = failures.get(volume);
         return last == null ? Set.of() : last.targets;
@@ -115,7 +115,7 @@ final class RepairSchedule {
         return nowNanos - last.atNanos < backoff;
     }
 
-    /** Restarts all grace periods, because volumes have not been scanned for a while. */
+    /** Restarts all grace periods. Called when scans are skipped, since the recorded start times then become stale. */
     void reset() {
         waiting = new HashMap<>();
     }

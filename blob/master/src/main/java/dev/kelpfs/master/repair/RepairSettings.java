@@ -13,7 +13,7 @@ import java.time.Duration;
 public record RepairSettings(Duration after, long bytesPerSecond, int parallel) {
     public static final RepairSettings DEFAULT = new RepairSettings(Duration.ofMinutes(15), 0, 4);
 
-    /** Allows for transient states, such as volumes being created or servers connecting. */
+    /** Maximum grace period for transient states, such as volumes being created or servers connecting. */
     private static final Duration MAX_SETTLE_TIME = Duration.ofMinutes(1);
 
     public RepairSettings {

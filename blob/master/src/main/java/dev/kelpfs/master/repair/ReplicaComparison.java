@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Periodically compares the digests of all replicas. Replicas that show the same difference twice in a row are not
- * being written to, and are reconciled. Volumes with a replica on a SeaweedFS server are skipped, because SeaweedFS has
- * no digests. Not thread-safe.
+ * Periodically compares the digests of all replicas. If two consecutive scans find the same mismatch, the volume is
+ * considered idle and its replicas are reconciled. Volumes with a replica on a SeaweedFS server are skipped, because
+ * SeaweedFS has no digests. Not thread-safe.
  */
 final class ReplicaComparison {
     private static final Duration MAX_INTERVAL = Duration.ofMinutes(5);
@@ -84,7 +84,7 @@ final class ReplicaComparison {
         return found;
     }
 
-    /** Applies the missing files and deletions to each replica. */
+    /** Reconciles the volume's replicas by applying missed writes and deletions to each of them. */
     ReplicaReconciler.Result reconcile(ReplicatedVolume volume) {
         Map<ServerAddress, VolumeDigest> state = diverged.getOrDefault(volume.id(), Map.of());
         try {

@@ -32,8 +32,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Repairs erasure-coded volumes while this master is the leader. Lost shards are rebuilt once their server has been
- * down for a grace period; duplicate shards and replicas older than the shards are deleted. Also encodes volumes if
- * configured to. Thread-safe.
+ * down for a grace period. Duplicate shards, and replicas left over from encoding, are deleted. Also encodes volumes if
+ * automatic encoding is enabled. Thread-safe.
  */
 public final class ShardRepair implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShardRepair.class);
@@ -58,8 +58,8 @@ public final class ShardRepair implements AutoCloseable {
     private final RepairList list;
 
     /**
-     * When each task was first seen; the next field records when it last failed. Both are confined to the {@link #task}
-     * thread.
+     * Time at which each task was first seen; {@link #failedNanos} holds the time of its last failure. Both maps are
+     * confined to the {@link #task} thread.
      */
     private final Map<ShardTask.Key, Long> sinceNanos = new HashMap<>();
 
@@ -70,7 +70,7 @@ public final class ShardRepair implements AutoCloseable {
      * A view of the cluster state.
      *
      * @param isComplete whether each shard exists exactly once and no erasure-coded volume has replicas; must be fast
-     * @param pauseReason why repair is paused on a suspected network failure; empty if not paused
+     * @param pauseReason why repair is paused because of a suspected network failure; empty if not paused
      * @param sizeLimitBytes the volume size limit
      */
     public record Cluster(
@@ -160,7 +160,7 @@ public final class ShardRepair implements AutoCloseable {
             list.plan(paused, planned, plan.stuck());
             return;
         }
-        // A volume's replicas are still needed while an administrator is encoding it.
+        // Take the admin lock, so that replicas are not deleted while an administrator is encoding the volume.
         switch (RepairLock.tryAcquire(locks, ticker)) {
             case RepairLock.Attempt.Denied(var holder) ->
                 list.plan("admin lock is held by " + holder, planned, plan.stuck());

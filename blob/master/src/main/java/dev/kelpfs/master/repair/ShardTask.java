@@ -30,7 +30,7 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
         ENCODE
     }
 
-    /** Identifies a task regardless of its reason text. */
+    /** Identifies a task by kind and volume, ignoring its reason text. */
     record Key(Kind kind, VolumeId volume) {}
 
     Key key() {
@@ -38,7 +38,7 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
     }
 
     /**
-     * The planned work.
+     * The planned erasure coding work.
      *
      * @param tasks the tasks, most urgent first
      * @param stuck one message for each problem that needs an administrator

@@ -9,8 +9,8 @@ import io.grpc.stub.StreamObserver;
 
 /**
  * Handles streaming assignment, with one response per request, in order. Transient errors are returned in the response;
- * any other error ends the stream. Requests are read one at a time and only when the response can be sent, which
- * applies backpressure to clients that do not read.
+ * any other error ends the stream. The next request is read only when the response stream is ready, which applies
+ * backpressure to slow clients.
  */
 final class AssignStreamHandler implements StreamObserver<AssignRequest> {
     /** Handles one request; may block. */

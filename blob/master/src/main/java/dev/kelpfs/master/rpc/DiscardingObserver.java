@@ -2,7 +2,7 @@ package dev.kelpfs.master.rpc;
 
 import io.grpc.stub.StreamObserver;
 
-/** Discards the rest of a stream that has already received its response. */
+/** Discards any further incoming messages on a call that has already been completed. */
 final class DiscardingObserver<Q> implements StreamObserver<Q> {
     @Override
     public void onNext(Q message) {}

@@ -130,8 +130,8 @@ public final class FollowerService implements BindableService {
     }
 
     /**
-     * Serves a lookup from the registry, or forwards it if a volume is missing: the volume may be new, and only the
-     * leader can confirm that it does not exist.
+     * Serves a lookup from the registry, or forwards it to the leader if a volume is not found. The volume may be new,
+     * and only the leader can confirm that it does not exist.
      */
     private void lookup(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> observer) {
         LookupVolumeResponse local;
@@ -171,8 +171,8 @@ public final class FollowerService implements BindableService {
 
     private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> observer) {
         Optional<ServerAddress> leader = responses.leadership().leader();
-        // True if this master was just elected and its term has not started yet. The volume server then retries
-        // immediately.
+        // This master may have been elected without having started its term. Fail the call so that the volume server
+        // retries immediately.
         boolean aboutToLead =
                 leader.filter(responses.leadership().address()::isSameServer).isPresent();
         if (leader.isEmpty() || aboutToLead) {

@@ -48,7 +48,7 @@ public final class GrpcResponses {
     }
 
     /**
-     * Renders an assignment.
+     * Converts an assignment outcome to a gRPC response.
      *
      * @throws StatusRuntimeException if nothing was assigned
      */

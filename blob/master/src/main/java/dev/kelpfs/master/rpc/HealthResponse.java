@@ -20,7 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports cluster problems over gRPC. These are the problems that the status page shows in red. */
+/** Builds the gRPC cluster health report, which covers the problems that the status page shows in red. */
 public final class HealthResponse {
     private static final int MAX_SERVERS = 1000;
     private static final int MAX_CONFLICTS = 50;
@@ -35,8 +35,8 @@ public final class HealthResponse {
      * @param filers the metadata stores that filers have served
      * @param repairs the leader's repairs
      * @param overrides administrator overrides for those repairs
-     * @param waitsFor what prevents this master from participating in the cluster or needs operator action; empty if
-     *     nothing does
+     * @param waitReason why this master cannot participate in the cluster or needs operator action; empty if there is
+     *     no problem
      */
     public static ClusterHealth of(
             LeadershipStatus leadership,
@@ -79,7 +79,10 @@ public final class HealthResponse {
                 .forEach(health::addIncomplete);
     }
 
-    /** Omits volumes that have another replica: they are readable, and the missing replica is being restored. */
+    /**
+     * Summarizes a server's missing volumes. Omits volumes that have another replica, since they are still readable and
+     * will be re-replicated.
+     */
     private static IncompleteServer incomplete(LeadershipStatus.IncompleteServer server, LiveTopology topology) {
         List<MissingVolume> lost = server.missing().stream()
                 .filter(volume -> volume.getShardBits() != 0

@@ -55,7 +55,7 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
         VolumeId id;
         try {
             id = VolumeId.parse(volume);
-            // Reject larger numbers: truncated to 32 bits, they would refer to a different volume.
+            // Reject values that overflow 32 bits, since truncation would select a different volume.
             if (Long.parseUnsignedLong(volume) != id.value())
                 throw new IllegalArgumentException("volume id exceeds 32 bits: " + volume);
         } catch (IllegalArgumentException notANumber) {

@@ -122,7 +122,7 @@ public final class MasterFollowerService implements BindableService {
         }));
     }
 
-    /** Computes a single response, or throws. */
+    /** Computes the response to a unary call. */
     @FunctionalInterface
     private interface Request<A> {
         A respond();

@@ -121,7 +121,8 @@ public final class MembershipService extends SeaweedImplBase {
         if (id.isEmpty() && grpcAddress.isEmpty())
             throw new IllegalArgumentException("master id or address is required");
         if (grpcAddress.isEmpty()) return ServerAddress.parse(id);
-        // Use the same number for both ports, because any port is valid for gRPC.
+        // Parse as host:port.port, so that the default gRPC port offset is not added and cannot overflow the port
+        // range.
         ServerAddress grpc =
                 ServerAddress.parse(grpcAddress + "." + grpcAddress.substring(grpcAddress.lastIndexOf(':') + 1));
         if (id.isEmpty())

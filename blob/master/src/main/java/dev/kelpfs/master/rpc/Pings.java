@@ -86,7 +86,7 @@ public final class Pings {
                             .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
                             .ping(PingRequest.getDefaultInstance())
                             .getStartTimeNs();
-                // These servers have no ping RPC, so being registered is enough.
+                // These server types have no ping RPC, so only check that the target is registered.
                 case "broker", "s3" -> {
                     if (member(type, target).isEmpty()) throw unknown(type, target);
                     yield 0;

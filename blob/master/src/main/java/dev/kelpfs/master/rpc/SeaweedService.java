@@ -71,8 +71,7 @@ public final class SeaweedService extends SeaweedImplBase {
             "master_pb.Seaweed/Assign", "master_pb.Seaweed/LookupVolume", "master_pb.Seaweed/GetMasterConfiguration");
 
     /**
-     * CPU-heavy methods. A new leader receives the volume lists of all servers at the same time and must keep serving
-     * other calls.
+     * CPU-heavy methods, which must not starve other calls when all servers send their volume lists to a new leader.
      */
     public static final Set<String> HEAVY = Set.of("master_pb.Seaweed/SendHeartbeat");
 

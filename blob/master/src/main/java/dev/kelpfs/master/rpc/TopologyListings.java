@@ -47,7 +47,7 @@ public final class TopologyListings {
     private static final int MAX_SHARDS = 32;
     /** Maximum number of volumes per message in a streamed listing. */
     private static final int BATCH_SIZE = 10_000;
-    /** A filter that matches nothing, because no collection can have this name. */
+    /** A filter that matches no volumes, because "/" is not a valid collection name. */
     private static final VolumeFilter NO_VOLUMES = new VolumeFilter("/", false, 0);
 
     private final LiveTopology topology;

@@ -17,7 +17,10 @@ public final class ChangeSignal {
         this.advanced = ticker.newCondition(lock);
     }
 
-    /** Returns the current version. Read it, inspect the topology, then {@link #await} the next version. */
+    /**
+     * Returns the current version. To avoid missed wakeups, read the version before inspecting the topology, then pass
+     * it to {@link #await}.
+     */
     public long version() {
         lock.lock();
         try {

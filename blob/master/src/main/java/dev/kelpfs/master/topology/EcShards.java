@@ -39,7 +39,7 @@ final class EcShards {
                 .toList());
     }
 
-    /** Returns the expected registry entries for these shards, by volume id. */
+    /** Returns the registry entries that correspond to these shards, keyed by volume id. */
     SortedMap<Integer, RegisteredShards> registration(String nodeId) {
         SortedMap<Integer, RegisteredShards> volumes = new TreeMap<>(Integer::compareUnsigned);
         for (VolumeEcShardInformationMessage info : byVolumeAndDisk.values()) {

@@ -11,12 +11,12 @@ import java.util.TreeMap;
 /**
  * Last reported statistics for one erasure-coded volume.
  *
- * @param volumeId unsigned
- * @param dataBytes total size of the data shards, each counted once
+ * @param volumeId the volume id, as an unsigned int
+ * @param dataBytes total size of the data shards, counting duplicates once
  * @param allBytes total size of all shards on all servers
  */
 public record EcUsage(String collection, int volumeId, long dataBytes, long allBytes, long files, long deletedFiles) {
-    /** Shard ids below this are data shards; the rest are parity shards. */
+    /** Number of data shards. Higher shard ids are parity shards. */
     private static final int DATA_SHARDS = 10;
 
     /** Returns the usage of all erasure-coded volumes, sorted by id. */

@@ -27,13 +27,19 @@ final class HeartbeatProcessor {
 
     private static final String DEFAULT_DATA_CENTER = "DefaultDataCenter";
     private static final String DEFAULT_RACK = "DefaultRack";
-    /** A new volume may be absent from a list that its server built just before the volume was created. */
+    /**
+     * Grace period before a new volume must appear in its server's full list, which may have been built just before the
+     * volume was created.
+     */
     private static final long NEW_VOLUME_GRACE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A stream that has been open this long cannot be a leftover from a lost connection. */
+    /** Minimum age of an established stream. A younger stream may just be delayed traffic from a dead connection. */
     private static final long ESTABLISHED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** Larger keys do not advance the key counter, because too few keys would remain above them. */
+    /**
+     * Largest reported file key that advances the key counter. Skipping past a larger key would nearly exhaust the key
+     * space.
+     */
     static final long MAX_COUNTED_KEY = Long.MAX_VALUE - (1L << 40);
 
     private final Topology topology;
@@ -115,10 +121,10 @@ final class HeartbeatProcessor {
             effects.registryDiffers(node.id);
         }
         if (heartbeat.hasState()) node.inMaintenance = heartbeat.getState().getMaintenance();
-        // An operator may have deleted the offending file before the server reconnected.
+        // Re-check the file keys on reconnect, since an operator may have deleted the file with the oversized key.
         if (isFirst) node.unassignableReason = "";
         checkFileKeys(node, heartbeat);
-        // A Kelp server's first heartbeat lists all the volumes it does not serve.
+        // Reset the set: a Kelp server's first heartbeat lists all of its unserved volumes.
         if (isFirst && node.stream.isKelp) node.unserved.clear();
         boolean hasDuplicates = applyVolumes(node, heartbeat, nowNanos, effects);
         applyEcShards(node, heartbeat, effects);
@@ -127,7 +133,7 @@ final class HeartbeatProcessor {
         return new HeartbeatOutcome.Accepted(isFirst, differs && !isFullVolumeReport(heartbeat));
     }
 
-    /** Marks the stream as established and removes the replicas that were missing from its lists. */
+    /** Marks the stream as established and removes the replicas that were missing from the server's volume reports. */
     private void markEstablished(Node node, TopologyEffects effects) {
         node.stream.isEstablished = true;
         for (Replica replica : List.copyOf(node.replicas.values())) {
@@ -162,7 +168,7 @@ final class HeartbeatProcessor {
             newIds.add(added.getId());
             VolumeInformationMessage info = toVolumeInformation(added);
             Replica known = node.replicas.get(added.getId());
-            // The short form carries no sizes, so keep the known ones.
+            // Short volume messages carry no sizes, so do not overwrite an already reported replica.
             if (known == null || !known.reported || known.diskId() != added.getDiskId())
                 report(node, info, nowNanos, effects);
         }
@@ -195,7 +201,10 @@ final class HeartbeatProcessor {
         return duplicate;
     }
 
-    /** Kelp servers report volumes that exist on disk but are not served as deleted volumes with no version. */
+    /**
+     * Returns whether a "deleted" entry really denotes a volume that is on disk but not served. Kelp servers signal
+     * this with version 0.
+     */
     private static boolean isUnserved(Node node, VolumeShortInformationMessage volume) {
         return node.stream.isKelp && volume.getVersion() == 0;
     }
@@ -279,10 +288,7 @@ final class HeartbeatProcessor {
         return heartbeat.getVolumesCount() > 0 || heartbeat.getHasNoVolumes();
     }
 
-    /**
-     * Returns whether this is a periodic heartbeat, sent every few seconds and describing all disks. The messages in
-     * between carry only deltas.
-     */
+    /** Returns whether this is a periodic heartbeat, which describes all disks, rather than an incremental update. */
     private static boolean isRegularHeartbeat(Heartbeat heartbeat) {
         return heartbeat.getMaxVolumeCountsCount() > 0;
     }

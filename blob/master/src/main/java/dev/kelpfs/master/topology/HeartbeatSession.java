@@ -4,8 +4,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A heartbeat stream. Its first full heartbeat binds it to a server. It is closed when a newer stream binds to the same
- * server.
+ * The state of one heartbeat stream. The first full heartbeat binds the session to a server, and a newer stream from
+ * the same server closes the session.
  */
 public final class HeartbeatSession {
     private final Consumer<String> closer;
@@ -17,19 +17,22 @@ public final class HeartbeatSession {
     /** Arrival time of the first heartbeat. Guarded by the topology lock. */
     long startedNanos;
     /**
-     * True once the stream has been open too long to be a leftover from a lost connection. Such leftovers arrive late
-     * in a single burst, followed by the end of the stream. Guarded by the topology lock.
+     * True once the stream has been open long enough to rule out delayed traffic from a dead connection, which arrives
+     * in a single burst just before the stream ends. Guarded by the topology lock.
      */
     boolean isEstablished;
-    /** True once the server has reported all its EC shards, which follow the volumes. Guarded by the topology lock. */
+    /**
+     * True once the server has sent its full EC shard list, which arrives after the volume list. Guarded by the
+     * topology lock.
+     */
     boolean hasReportedShards;
     /** True once the server has deregistered, or the stream was replaced or closed. Guarded by the topology lock. */
     boolean ended;
 
     /**
-     * Creates a session for a server that is not known to be Kelp.
+     * Creates a session for a server that is not known to be a Kelp server.
      *
-     * @param closer see the other constructor
+     * @param closer ends the stream with a reason; called with no lock held, possibly more than once
      */
     public HeartbeatSession(Consumer<String> closer) {
         this(closer, false);

@@ -3,9 +3,9 @@ package dev.kelpfs.master.topology;
 import java.util.List;
 
 /**
- * A server whose volumes are not writable or not confirmed to exist.
+ * A server that is degraded or unconfirmed: its volumes are not writable, or not yet verified by a heartbeat.
  *
- * @param problem the reason
+ * @param problem a description of the server's condition
  */
 public record HeldBackNode(NodeLocation location, String problem) {
     static List<HeldBackNode> of(Topology topology) {

@@ -12,14 +12,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Builds a new leader's initial topology from the servers and volumes that the registry lists as up. They are used for
- * lookups and assignments until a heartbeat stream confirms them or a failed ping removes them. Sizes are unknown, so a
- * volume counts as full only if the registry marks it full. Guarded by the same lock as {@link Topology}.
+ * Builds a new leader's initial topology from the servers that the registry lists as up, and their volumes. These
+ * provisional entries serve lookups and assignments until a heartbeat confirms them or a failed ping removes them.
+ * Sizes are unknown, so a volume counts as full only if the registry marks it full. Guarded by the same lock as
+ * {@link Topology}.
  */
 final class InitialTopology {
     private InitialTopology() {}
 
-    /** Adds or updates a server that has no heartbeat stream yet. Does nothing if it has one. */
+    /** Adds or updates a server from its registry entry. Does nothing if the server already has a heartbeat stream. */
     static void putFromRegistry(
             Topology topology,
             RegisteredNode registered,
@@ -88,7 +89,7 @@ final class InitialTopology {
     private static void put(Topology topology, Node node, RegisteredReplica registered, TopologyEffects effects) {
         Replica replica = topology.putReplica(node, info(registered, topology.settings.sizeLimitBytes()), effects);
         replica.inRegistry = true;
-        // The server's first volume list is authoritative: replicas missing from it are removed.
+        // Treat the replica as reported, so that it is removed if the server's first volume list omits it.
         replica.reported = true;
     }
 

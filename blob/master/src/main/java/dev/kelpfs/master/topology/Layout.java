@@ -27,7 +27,7 @@ final class Layout {
                 new WritableVolume(volume.id, volume.locations(), volume.load, volume.liveness(), shared);
         volume.isStale = false;
         published.add(volume.writableVolume);
-        // Withdraw the old entry last, so that there is always one to pick.
+        // Withdraw the old entry last, so that concurrent assignments never find the volume absent.
         if (before != null) published.withdraw(before);
     }
 

@@ -13,8 +13,8 @@ import java.util.Set;
  * @param crowded number of writable volumes that are nearly full
  * @param requested number of writable volumes most recently requested by a client; 0 if none
  * @param areasWithSpace racks that hold a replica of a writable, uncrowded volume
- * @param criticalServers ids of the servers that hold a replica of every such volume; no writes are possible while one
- *     of them is down
+ * @param criticalServers ids of the single points of failure: servers that hold a replica of every writable, uncrowded
+ *     volume
  */
 public record LayoutCapacity(
         LayoutKey key,
@@ -44,7 +44,7 @@ public record LayoutCapacity(
         int crowded = 0;
         Set<Area> areasWithSpace = new HashSet<>();
         Set<String> onEveryVolume = new HashSet<>();
-        // Volumes on the same server share one NodeLocation instance.
+        // An identity set is enough: volumes on the same server share one NodeLocation instance.
         Set<NodeLocation> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         for (TopologyVolume volume : writable) {
             if (volume.load.estimateBytes() > topology.settings.crowdedBytes()) {

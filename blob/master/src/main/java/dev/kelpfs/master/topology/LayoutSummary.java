@@ -6,7 +6,7 @@ import java.util.List;
  * A snapshot of a layout.
  *
  * @param writable ids of the writable volumes
- * @param crowded number of writable volumes that are nearly full, which calls for new ones
+ * @param crowded number of writable volumes that are nearly full
  * @param underReplicated number of under-replicated volumes
  */
 public record LayoutSummary(LayoutKey key, List<Integer> writable, int crowded, int underReplicated) {

@@ -4,7 +4,7 @@ package dev.kelpfs.master.topology;
  * Volume counts for a layout.
  *
  * @param writable number of writable volumes
- * @param crowded number of writable volumes that are nearly full, which calls for new ones
+ * @param crowded number of writable volumes that are nearly full
  * @param underReplicated number of under-replicated volumes
  */
 public record LayoutUse(LayoutKey key, int writable, int crowded, int underReplicated) {

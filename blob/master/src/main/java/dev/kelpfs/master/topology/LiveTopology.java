@@ -28,8 +28,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Thread-safe facade over {@link Topology}. Updates and queries acquire its lock; picking a writable volume and looking
- * up a volume read published tables and never block.
+ * Thread-safe facade over {@link Topology}. Updates and most queries take the topology lock. Volume lookups and
+ * writable volume selection use lock-free snapshots and never block.
  */
 public final class LiveTopology {
     /**
@@ -69,7 +69,7 @@ public final class LiveTopology {
         this(settings, ticker, new Listener() {});
     }
 
-    /** Activates a standby topology. The listener is not notified of its existing contents. */
+    /** Activates a standby topology. The listener is only notified of subsequent changes. */
     public void begin(Listener termListener) {
         lock.lock();
         try {
@@ -91,7 +91,7 @@ public final class LiveTopology {
      */
     public Optional<LocatedVolume> locate(VolumeId volume) {
         LocatedVolume normal = snapshot.locations.get(volume);
-        // A replica that reappears after encoding is missing any later deletions.
+        // Prefer the EC shards: a regular replica that reappears after encoding has missed later deletions.
         boolean preferShards = normal == null || snapshot.readFromShards.contains(volume);
         LocatedVolume shards = preferShards ? snapshot.ecLocations.get(volume) : null;
         return Optional.ofNullable(shards != null ? shards : normal);
@@ -118,8 +118,8 @@ public final class LiveTopology {
     }
 
     /**
-     * Returns the largest file key that allocation can continue from. A server that reports a larger key is assigned no
-     * more files.
+     * Returns the largest reported file key that the allocator can skip past. A server that reports a larger key gets
+     * no more assignments.
      */
     public long maxCountedKey() {
         return HeartbeatProcessor.MAX_COUNTED_KEY;
@@ -143,8 +143,8 @@ public final class LiveTopology {
     }
 
     /**
-     * Adds or updates a server that the registry lists as up, along with its volumes. Does nothing once its heartbeat
-     * stream is open.
+     * Adds or updates a server that the registry lists as up, along with its volumes. Does nothing if the server
+     * already has a heartbeat stream.
      */
     public void putFromRegistry(
             RegisteredNode node, Collection<RegisteredReplica> replicas, Collection<RegisteredShards> shards) {
@@ -154,7 +154,7 @@ public final class LiveTopology {
         });
     }
 
-    /** Records that a presumed server responded to a ping. */
+    /** Records that a server that was presumed up has responded to a ping. */
     public void markReachable(String nodeId) {
         update(_ -> {
             topology.node(nodeId).ifPresent(node -> InitialTopology.markReachable(topology, node));
@@ -163,7 +163,8 @@ public final class LiveTopology {
     }
 
     /**
-     * Removes a presumed or reachable server that turned out to be down. Does nothing if it has since opened a stream.
+     * Removes an unconfirmed server that turned out to be down. Does nothing if the server has since opened a heartbeat
+     * stream.
      */
     public void removeUnconfirmed(String nodeId, String reason) {
         update(effects -> {
@@ -188,10 +189,10 @@ public final class LiveTopology {
     }
 
     /**
-     * Removes a server that refused connections although its stream is open. A server that has since opened a new
-     * stream is kept.
+     * Removes a server that refuses connections although its heartbeat stream still appears open. Does nothing if the
+     * server has since opened a new stream.
      *
-     * @return whether it was removed
+     * @return whether the server was removed
      */
     public boolean removeSuspect(SuspectNode suspect, String reason) {
         return update(effects -> {
@@ -238,8 +239,8 @@ public final class LiveTopology {
     }
 
     /**
-     * Returns one layout's capacity, or empty if the layout no longer exists or has volumes that become writable once
-     * committed to the registry.
+     * Returns one layout's capacity, or empty if the layout no longer exists or has new volumes awaiting a registry
+     * commit.
      */
     public Optional<LayoutCapacity> settledCapacity(LayoutKey key) {
         return query(topology -> topology.isWaitingForRegistry(key)
@@ -261,9 +262,9 @@ public final class LiveTopology {
     }
 
     /**
-     * Chooses servers for a volume and reserves a slot on each until {@link #release} is called.
+     * Chooses servers for a volume and reserves a slot on each server until {@link #release} is called.
      *
-     * @param rule chooses from all servers, given their free slots
+     * @param rule the placement function, given all candidate servers and their free slots
      */
     public PlacementResult reserve(DiskType type, Function<List<CandidateNode>, PlacementResult> rule) {
         return update(_ -> {
@@ -303,7 +304,9 @@ public final class LiveTopology {
         });
     }
 
-    /** Returns whether a server is connected and has reported all its EC shards, which follow its volumes. */
+    /**
+     * Returns whether a server is connected and has sent its full EC shard list, which arrives after its volume list.
+     */
     public boolean hasCompleteShards(String nodeId) {
         return query(topology -> topology.node(nodeId)
                 .filter(node -> node.stream.hasCompleteShards())
@@ -337,7 +340,7 @@ public final class LiveTopology {
                 .isPresent());
     }
 
-    /** Returns the ids of connected servers that have a volume's files but do not serve it. */
+    /** Returns the ids of connected servers that have the volume on disk but are not serving it. */
     public List<String> unservedBy(VolumeId volume) {
         return query(topology -> topology.nodes().stream()
                 .filter(node -> node.unserved.contains(volume.bits()))
@@ -396,10 +399,7 @@ public final class LiveTopology {
                 topology -> topology.nodes().stream().map(node -> node.location).toList());
     }
 
-    /**
-     * Returns the servers whose volumes are not writable or not confirmed to exist, sorted by data center, rack and
-     * address.
-     */
+    /** Returns the degraded or unconfirmed servers, sorted by data center, rack and address. */
     public List<HeldBackNode> heldBack() {
         return query(HeldBackNode::of);
     }
@@ -409,7 +409,7 @@ public final class LiveTopology {
         return query(NodeSummary::of);
     }
 
-    /** Returns whether the layout has volumes that become writable once committed to the registry. */
+    /** Returns whether the layout has new volumes that are waiting for a registry commit to become writable. */
     public boolean isWaitingForRegistry(LayoutKey key) {
         return query(topology -> topology.isWaitingForRegistry(key));
     }
@@ -451,7 +451,7 @@ public final class LiveTopology {
         return query(topology -> VolumeView.of(topology, filter));
     }
 
-    /** Returns why a volume's desired replica count is uncertain, or an empty string if it is certain. */
+    /** Returns why a volume's desired replica count is uncertain, or an empty string if the count is known. */
     public String placementDoubt(VolumeId volume) {
         return query(topology -> Optional.ofNullable(topology.volume(volume.bits()))
                 .map(known -> known.placementDoubt())
@@ -464,10 +464,10 @@ public final class LiveTopology {
     }
 
     /**
-     * Excludes a volume from assignment until {@link #includeInAssignment} is called, unless no other volume in its
-     * layout has free space.
+     * Excludes a volume from assignment until {@link #includeInAssignment} is called. Does nothing if it is the only
+     * volume in its layout with free space.
      *
-     * @return false if it was not excluded
+     * @return whether the volume was excluded
      */
     public boolean excludeFromAssignment(VolumeId volume) {
         return update(_ -> topology.excludeFromAssignment(volume.bits()));
@@ -480,7 +480,7 @@ public final class LiveTopology {
         });
     }
 
-    /** Returns the bytes assigned to a volume's writers that are not yet known to be written. */
+    /** Returns the number of bytes that have been assigned on a volume but not yet reported as written. */
     public long pendingBytes(VolumeId volume) {
         return query(topology -> Optional.ofNullable(topology.volume(volume.bits()))
                 .map(known -> known.load.pendingBytes())

@@ -47,7 +47,7 @@ final class Node {
     boolean silent;
     /** True if an operator put the server into maintenance mode, in which it gets no new volumes. */
     boolean inMaintenance;
-    /** Why the server's volumes are not writable; empty if they may be. */
+    /** Why files must not be assigned to the server's volumes; empty if there is no restriction. */
     String unassignableReason = "";
 
     Node(String id, NodeLocation location, String host, HeartbeatSession stream) {
@@ -69,7 +69,7 @@ final class Node {
         Set<DiskType> types = new TreeSet<>(disks.types());
         DiskType last = null;
         for (Replica replica : replicas.values()) {
-            // Almost all replicas have the same disk type.
+            // Skip the set insertion for repeats, since almost all replicas have the same disk type.
             if (replica.key.diskType() == last) continue;
             last = replica.key.diskType();
             types.add(last);

@@ -9,7 +9,7 @@ import java.util.List;
  * A snapshot of a server, aggregated over all disk types.
  *
  * @param volumeIdsByType volume ids in ascending order, one list per disk type
- * @param problem why its volumes are not writable; empty if they are
+ * @param problem why the server's volumes are not writable; empty if the server is healthy
  */
 public record NodeSummary(
         NodeLocation location,

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
 /**
- * The set of volumes that have, or very recently had, pending bytes. Avoids scanning all volumes to find these few.
- * Thread-safe.
+ * The set of volumes that have, or very recently had, pending (assigned but unreported) bytes. Avoids a scan of all
+ * volumes. Thread-safe.
  *
  * <p>Invariant: a volume with pending bytes is in the set, or the thread that assigned its first pending bytes is about
  * to add it.
@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 final class PendingVolumes {
     private final Set<VolumeId> volumes = ConcurrentHashMap.newKeySet();
 
-    /** Adds a volume after its first bytes became pending. */
+    /** Adds a volume whose pending byte count has just become non-zero. */
     void add(VolumeId volume) {
         volumes.add(volume);
     }
@@ -41,11 +41,11 @@ final class PendingVolumes {
     }
 
     /**
-     * Visits all volumes and drops those with nothing pending.
+     * Visits all volumes in the set and removes those with no pending bytes.
      *
      * @param hasPending may be called twice for a volume
      */
-    @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // The set is concurrent.
+    @SuppressWarnings("ModifyCollectionInEnhancedForLoop") // Removal during iteration is safe on a concurrent set.
     void visit(Predicate<VolumeId> hasPending) {
         for (VolumeId volume : volumes) {
             if (hasPending.test(volume)) continue;

@@ -88,7 +88,7 @@ final class RegistryDiff {
             if (known != null && replica.isRegisteredAs(known, limit)) topology.registered(replica);
             else if (change.getReplicasCount() < MAX_REPLICAS) change.addReplicas(replica.registration(limit));
         }
-        // The stream may be a leftover from a lost connection, whose list lacks any volumes created since.
+        // Do not remove replicas yet: the report may be delayed traffic from a dead connection and omit newer volumes.
         if (!node.stream.isEstablished) return;
         for (Map.Entry<Integer, RegisteredReplica> known : registered.entrySet()) {
             int id = known.getKey();
@@ -146,7 +146,7 @@ final class RegistryDiff {
         int id = missing.getVolumeId();
         int shards = missing.getShardBits();
         boolean isBack = shards == 0 ? node.replicas.contains(id) : (node.ecShards.bits(id) & shards) == shards;
-        // Unserved volumes are recorded in the server's own registry entry.
+        // Unserved volumes are not missing; they are tracked in the server's node entry.
         if (isBack || node.unserved.contains(id)) return false;
         int requiredReplicas = shards == 0
                 ? ReplicaPlacement.fromByte(missing.getReplicaPlacement()).replicaCount()
@@ -154,7 +154,10 @@ final class RegistryDiff {
         return !topology.hasReplicas(id, requiredReplicas) && !isExpired(missing, nowEpochSeconds);
     }
 
-    /** Returns whether the volume's TTL has expired, given that its last write preceded its disappearance. */
+    /**
+     * Returns whether a missing volume's TTL has expired, using the time it went missing as an upper bound for its last
+     * write.
+     */
     private static boolean isExpired(MissingVolume missing, long nowEpochSeconds) {
         Ttl ttl = Ttl.fromWire(missing.getTtl());
         return !ttl.isNone()

@@ -11,8 +11,8 @@ final class Replica {
     final TopologyVolume volume;
     final LayoutKey key;
 
-    // Last reported values, or those the master requested at creation. Stored as plain fields because there may be
-    // millions of replicas.
+    // Last reported values, or the initial values for a new volume. Stored as plain fields to save memory, since there
+    // may be millions of replicas.
     private VolumeKind kind;
     private long files;
     private int compactRevision;
@@ -32,10 +32,10 @@ final class Replica {
     boolean missingFromReport;
     /** True if the replica was first reported when its server connected and has not changed since. */
     boolean reportedAtConnect;
-    /** The placement in the registry, if it requires more replicas than the one the server reported on connecting. */
+    /** The replication setting in the registry, if the server connected with a lower replica count; otherwise null. */
     @Nullable
     ReplicaPlacement formerPlacement;
-    /** True once the registry contains {@link #registration}. */
+    /** True once this replica's {@link #registration} has been committed to the registry. */
     boolean inRegistry;
 
     Replica(Node node, TopologyVolume volume, VolumeKind kind, VolumeInformationMessage info) {
@@ -108,8 +108,9 @@ final class Replica {
     }
 
     /**
-     * Compares the placement with the registry's. A server that reconnects with a lower replica count may have lost the
-     * file that records it, so the registry keeps the old placement until it is changed while the server is connected.
+     * Detects an unexpected drop in the replication setting. A server that reconnects with a lower replica count may
+     * have lost the volume's info file, so the registry keeps the old setting until it is changed while the server is
+     * connected.
      */
     void checkPlacement(@Nullable RegisteredReplica registered) {
         formerPlacement = null;
@@ -132,7 +133,7 @@ final class Replica {
         return formerPlacement == null ? kind.report().getReplicaPlacement() : formerPlacement.toByte();
     }
 
-    /** Returns the expected registry entry. */
+    /** Returns the registry entry that corresponds to this replica. */
     RegisteredReplica registration(long sizeLimitBytes) {
         return RegisteredReplica.newBuilder()
                 .setNodeId(node.id)

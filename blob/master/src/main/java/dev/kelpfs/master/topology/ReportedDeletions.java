@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Deletions reported by servers, kept until the registry reflects them. A registered volume that is neither reported
- * nor deleted is missing; its disk may be unmounted. Guarded by the topology lock.
+ * Deletions reported by servers, kept until the registry reflects them. Used to distinguish deleted volumes from
+ * missing ones, such as those on an unmounted disk. Guarded by the topology lock.
  */
 final class ReportedDeletions {
     /** Volume ids by node id. */
@@ -31,13 +31,13 @@ final class ReportedDeletions {
         return shards.getOrDefault(nodeId, Map.of()).getOrDefault(volumeId, 0);
     }
 
-    /** Cancels a deletion because the server has the volume again. */
+    /** Discards a recorded deletion because the server has reported the volume again. */
     void revoke(String nodeId, int volumeId) {
         Set<Integer> nodeEntries = volumes.get(nodeId);
         if (nodeEntries != null) nodeEntries.remove(volumeId);
     }
 
-    /** Cancels a deletion because the server has these shards again. */
+    /** Discards a recorded deletion because the server has reported these shards again. */
     void revokeShards(String nodeId, int volumeId, int shardBits) {
         Map<Integer, Integer> nodeEntries = shards.get(nodeId);
         if (nodeEntries != null)

@@ -52,7 +52,9 @@ final class Topology {
     private final Map<LayoutKey, Layout> layouts = new LinkedHashMap<>();
     /** Volumes whose writability may have changed in this update. Insertion-ordered to keep updates deterministic. */
     private final Set<TopologyVolume> changedVolumes = new LinkedHashSet<>();
-    /** Layouts that lost their last volume in this update; they may have gained another since. */
+    /**
+     * Layouts that lost their last volume during this update. They are removed at the end of the update if still empty.
+     */
     private final Set<Layout> emptiedLayouts = new LinkedHashSet<>();
     /** Erasure-coded volumes whose shard locations may have changed in this update. */
     private final Set<Integer> changedEcVolumes = new HashSet<>();
@@ -177,7 +179,8 @@ final class Topology {
                 node.replicas.values().forEach(replica -> changedVolumes.add(replica.volume));
             }
         }
-        // All other volumes are re-evaluated when reported. There may be millions, most of them permanently full.
+        // Only re-evaluate reopening volumes and those with pending bytes. The rest, possibly millions, are
+        // re-evaluated when a heartbeat reports them.
         changedVolumes.addAll(reopening);
         snapshot.pending.visit(id -> {
             TopologyVolume volume = volumes.get(id.bits());
@@ -299,7 +302,7 @@ final class Topology {
         }
     }
 
-    /** Excludes a volume from assignment, unless no other volume in its layout has free space. */
+    /** Excludes a volume from assignment, unless it is the only volume in its layout with free space. */
     boolean excludeFromAssignment(int volumeId) {
         TopologyVolume volume = volumes.get(volumeId);
         if (volume == null) return false;
@@ -320,7 +323,7 @@ final class Topology {
         changedVolumes.add(volume);
     }
 
-    /** Updates a replica after its server vacuumed it, ahead of the heartbeat that reports the same. */
+    /** Updates a replica after its server vacuumed it, without waiting for the next heartbeat. */
     void rewritten(Node node, int volumeId, boolean readOnly, long bytes) {
         Replica replica = node.replicas.get(volumeId);
         if (replica == null) return;
@@ -426,7 +429,7 @@ final class Topology {
         changedVolumes.add(volume);
     }
 
-    /** Completes an update: evaluates the changed volumes and publishes the tables. */
+    /** Completes an update by re-evaluating the changed volumes and publishing the lock-free snapshot. */
     void publish(long nowNanos, TopologyEffects effects) {
         for (TopologyVolume volume : changedVolumes) {
             if (snapshot.ecLocations.containsKey(volume.id)) changedEcVolumes.add(volume.id.bits());

@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * close.
  */
 final class TopologyEffects {
-    /** The net changes on one server. Removing and re-adding a volume cancels out. */
+    /** The net volume changes on one server. A removal followed by an addition of the same volume cancels out. */
     private static final class VolumeDelta {
         final Set<Integer> added = new TreeSet<>(Integer::compareUnsigned);
         final Set<Integer> removed = new TreeSet<>(Integer::compareUnsigned);

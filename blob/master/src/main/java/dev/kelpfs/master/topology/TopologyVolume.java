@@ -9,23 +9,23 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A volume and its replicas on connected servers, of which there is at least one. Guarded by the topology lock, except
+ * A volume and its replicas on connected servers. Always has at least one replica. Guarded by the topology lock, except
  * for {@link #load}.
  */
 final class TopologyVolume {
-    /** How long a full volume stays closed, so that it does not flap with every heartbeat. */
+    /** Minimum time that a full volume stays unwritable, so that its state does not flap between heartbeats. */
     private static final long REOPEN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     final VolumeId id;
     final VolumeLoad load = new VolumeLoad();
     /** Replicas in insertion order. An immutable list, because most volumes have only one or two. */
     List<Replica> replicas = List.of();
-    /** The result of the last evaluation. */
+    /** The result of the last writability evaluation. */
     Writability writability = new Writability.Blocked("not evaluated yet");
     /** The entry published by the volume's layout; null while the volume is not writable. */
     @Nullable
     WritableVolume writableVolume;
-    /** True if the servers or their liveness have changed since the entry was published. */
+    /** True if the volume's servers or their liveness have changed since {@link #writableVolume} was published. */
     boolean isStale;
 
     /** True if the replicas may need repair. Kept in sync with {@link RepairableVolumes}. */
@@ -34,7 +34,7 @@ final class TopologyVolume {
     /** True while the volume is being vacuumed and other volumes in its layout take the writes. */
     boolean excludedFromAssignment;
 
-    /** True if the volume is closed only because it was recently full, and will reopen after a delay. */
+    /** True if the volume is unwritable only because it was recently full, and will become writable after a delay. */
     boolean isReopening;
 
     private boolean wasFull;
@@ -87,7 +87,7 @@ final class TopologyVolume {
         return "";
     }
 
-    /** Returns why the desired replica count is uncertain, or an empty string if it is certain. */
+    /** Returns why the desired replica count is uncertain, or an empty string if the count is known. */
     String placementDoubt() {
         for (Replica replica : replicas) {
             if (replica.formerPlacement == null) continue;
@@ -109,9 +109,7 @@ final class TopologyVolume {
         return enough ? "" : replicas.size() + " of " + expected + " replicas present";
     }
 
-    /**
-     * Returns whether replicas are missing, surplus, misplaced or conflicting. Otherwise there is nothing to repair.
-     */
+    /** Returns whether any replicas are missing, surplus, misplaced or conflicting. */
     boolean mayNeedRepair() {
         ReplicaPlacement wanted = key().replication();
         if (replicas.size() != wanted.replicaCount()) return true;

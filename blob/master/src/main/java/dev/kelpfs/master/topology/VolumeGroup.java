@@ -7,17 +7,17 @@ import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
 /**
- * Writable volumes whose servers have the same liveness. Any thread may read; changes require the topology lock.
- * Changes take amortized constant time: withdrawn volumes stay in place and are skipped until they make up a quarter of
- * the array.
+ * Writable volumes whose servers have the same liveness. Reads are lock-free; changes require the topology lock.
+ * Changes take amortized constant time: withdrawn volumes remain as tombstones until they make up a quarter of the
+ * array.
  */
 final class VolumeGroup {
     private static final int MIN_CAPACITY = 4;
-    /** The array is compacted once one in this many entries is withdrawn. */
+    /** The array is compacted when the fraction of withdrawn entries reaches 1 / COMPACTION_DIVISOR. */
     private static final int COMPACTION_DIVISOR = 4;
 
     private static final int CANDIDATES = 3;
-    /** Weights are in MiB, so that the sum of three fits in an int. */
+    /** Converts free bytes to a weight in MiB, so that the sum of three weights fits in an int. */
     private static final int WEIGHT_SHIFT = 20;
 
     private static final long MAX_WEIGHT = 1 << 28;
@@ -27,7 +27,10 @@ final class VolumeGroup {
     /** An append-only array whose first {@link #size} slots are filled and never change. */
     private static final class Entries {
         final WritableVolume[] volumes;
-        /** Written after the slot, so that a reader that sees the new size also sees the slot. */
+        /**
+         * Number of filled slots. Written after the slot, so that a reader that sees the new size also sees the new
+         * entry.
+         */
         volatile int size;
 
         volatile int withdrawn;
@@ -71,8 +74,8 @@ final class VolumeGroup {
 
     int size() {
         Entries current = entries;
-        // With this read order a concurrent change overcounts rather than undercounts; an undercount would trigger
-        // needless volume creation.
+        // Read the withdrawn count first, so that a race overcounts. An undercount would trigger needless volume
+        // creation.
         int withdrawn = current.withdrawn;
         return current.size - withdrawn;
     }
@@ -111,11 +114,11 @@ final class VolumeGroup {
             WritableVolume next = draw(volumes, size, random, i);
             int weight = weight(next);
             total += weight;
-            // Weighted reservoir sampling: each volume seen so far wins in proportion to its weight.
+            // Weighted reservoir sampling: each candidate is selected with probability proportional to its weight.
             if (weight > 0 && random.applyAsInt(total) < weight) best = next;
         }
         if (total > 0) return Optional.of(best);
-        // Other volumes may still have space.
+        // All sampled volumes are full; fall back to a scan.
         return pickFirst(volumes, size, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), random);
     }
 

@@ -31,7 +31,7 @@ record VolumeKind(LayoutKey key, VolumeInformationMessage report) {
     }
 
     /**
-     * Returns whether a volume is of this kind. Does not allocate, because a new leader calls it for every volume in
+     * Returns whether a volume is of this kind. Allocation-free, because a new leader calls this for every volume in
      * the cluster.
      */
     boolean matches(VolumeInformationMessage volume) {

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
  * {@link Topology}.
  */
 final class VolumeKinds {
-    /** Beyond this many distinct kinds, some are duplicated. */
+    /** Maximum size of the intern table. Beyond this limit, equal kinds may be stored more than once. */
     private static final int MAX_KNOWN = 10_000;
 
     private final Map<VolumeInformationMessage, VolumeKind> known = new HashMap<>();
-    /** The previous volume's kind, which usually matches the next. */
+    /** The most recently returned kind, cached because consecutive volumes usually share a kind. */
     private @Nullable VolumeKind last;
 
     /**

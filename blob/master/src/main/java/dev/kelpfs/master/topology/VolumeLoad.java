@@ -4,19 +4,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
 
 /**
- * Estimates how full a volume is: its last reported size plus the bytes assigned to writers since then (pending bytes).
+ * Estimates a volume's size as its last reported size plus the bytes assigned to writers since then (pending bytes).
  * Each report subtracts the bytes written from the pending bytes and halves the remainder. Thread-safe.
  *
- * <p>Files of unknown size count as 1 MiB each, capped in total at a quarter of the size limit, so that file ids that
- * are assigned but never used cannot close a volume. Source: docs/protocol/master.md, Writable volumes.
+ * <p>Files of unknown size count as 1 MiB each, capped in total at a quarter of the size limit, so that unused file ids
+ * cannot make a volume look full. Source: docs/protocol/master.md, Writable volumes.
  */
 final class VolumeLoad {
     static final long UNHINTED_BYTES = 1 << 20;
 
     private static final int UNHINTED_SHARE = 4;
     /**
-     * A volume's replicas report at nearly the same time. Only the first report in this window reduces the pending
-     * bytes.
+     * Window for deduplicating size reports from a volume's replicas. Only the first report in the window reduces the
+     * pending bytes.
      */
     private static final long SAME_REPORT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
@@ -63,12 +63,12 @@ final class VolumeLoad {
         return reportedBytes;
     }
 
-    /** Returns the bytes assigned to writers that are not yet known to be written. */
+    /** Returns the number of bytes that have been assigned but not yet reported as written. */
     long pendingBytes() {
         return pendingBytes;
     }
 
-    /** Returns whether a report would reduce the pending bytes. */
+    /** Returns whether the volume has any pending bytes. */
     boolean hasPending() {
         return pendingBytes > 0;
     }
@@ -93,7 +93,7 @@ final class VolumeLoad {
     private static long saturatedProduct(long files, long bytes) {
         long high = Math.multiplyHigh(files, bytes);
         long low = files * bytes;
-        // Cap at a quarter of the range, so that sums cannot overflow before the volume counts as full.
+        // Saturate at Long.MAX_VALUE / 4, so that the volume counts as full long before the sum can overflow.
         return high != 0 || low < 0 || low > Long.MAX_VALUE / 4 ? Long.MAX_VALUE / 4 : low;
     }
 }

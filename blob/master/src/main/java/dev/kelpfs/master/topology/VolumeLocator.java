@@ -20,11 +20,11 @@ public final class VolumeLocator {
     private final BooleanSupplier serversExpected;
 
     /**
-     * The servers that hold a currently unreadable volume.
+     * The servers that should hold a currently unreadable volume.
      *
-     * @param absent ids of servers that had the volume when last connected
-     * @param notServing ids of connected servers that have its files but do not serve it
-     * @param incomplete ids of servers that are running without the volume although they never deleted it
+     * @param absent ids of disconnected servers that had the volume when last connected
+     * @param notServing ids of connected servers that have the volume on disk but are not serving it
+     * @param incomplete ids of connected servers that no longer report the volume but never deleted it
      */
     public record Holders(List<String> absent, List<String> notServing, List<String> incomplete) {
         public static final Holders NONE = new Holders(List.of(), List.of(), List.of());
@@ -58,7 +58,8 @@ public final class VolumeLocator {
      *
      * @param locate returns the locations where a volume is currently readable
      * @param holders returns the holders of a volume that is not readable anywhere
-     * @param isAuthoritative whether this master knows every volume that any other master could know
+     * @param isAuthoritative whether this master's view is authoritative, so that an unknown volume definitely does not
+     *     exist
      */
     public VolumeLocator(
             Function<VolumeId, Optional<LocatedVolume>> locate,
@@ -68,9 +69,10 @@ public final class VolumeLocator {
     }
 
     /**
-     * Creates a locator that allows for servers that have yet to connect.
+     * Creates a locator that accounts for servers that have not connected yet.
      *
-     * @param serversExpected true while expected servers may hold volumes unknown to every master; must not block
+     * @param serversExpected returns true while servers that may hold unregistered volumes are still expected to
+     *     connect; must not block
      */
     public VolumeLocator(
             Function<VolumeId, Optional<LocatedVolume>> locate,
@@ -86,12 +88,12 @@ public final class VolumeLocator {
     /**
      * Looks up a volume.
      *
-     * @param collection the collection it must belong to; empty for any
+     * @param collection the collection that the volume must belong to; empty for any
      */
     public Found find(VolumeId volume, String collection) {
         Found found = lookUp(volume, collection);
-        // A holder may connect between the checks of a lookup and then appear to be running without the volume. A
-        // second lookup resolves the race.
+        // Retry once on a miss: a server that connects in the middle of a lookup can wrongly appear to be missing the
+        // volume.
         return found instanceof Found.Available ? found : lookUp(volume, collection);
     }
 

@@ -13,13 +13,13 @@ public final class WritableVolume {
     private final List<NodeLocation> locations;
     private final VolumeLoad load;
     private final Shared shared;
-    /** Stored as an ordinal to save memory, because there may be millions of volumes. */
+    /** The {@link NodeLiveness} ordinal, stored as a byte to save memory, since there may be millions of volumes. */
     private final byte liveness;
 
     private volatile boolean withdrawn;
 
     /**
-     * State shared by all volumes in a topology, kept in one object because there may be millions of volumes.
+     * State shared by all volumes in a topology, factored out to reduce the per-volume memory footprint.
      *
      * @param pending collects the volumes that have pending bytes
      */
@@ -77,7 +77,7 @@ public final class WritableVolume {
         return withdrawn || load.estimateBytes() > shared.crowdedBytes;
     }
 
-    /** Returns whether enough has been assigned to this volume to show that its layout holds more than a few files. */
+    /** Returns whether this volume has received enough data or files to justify more volumes for its layout. */
     public boolean isInUse() {
         return load.estimateBytes() > IN_USE_BYTES || load.assignedFiles() > IN_USE_FILES;
     }

@@ -16,15 +16,18 @@ public final class WritableVolumes {
     /** Empty instance for layouts without volumes. */
     static final WritableVolumes NONE = new WritableVolumes();
 
-    /** In larger layouts no single volume matters, and a search is too slow to retry. */
+    /**
+     * Maximum number of volumes for which a failed search is retried. In larger layouts a retry is too slow, and
+     * missing one volume is harmless.
+     */
     private static final int MAX_SIZE_FOR_RETRY = 1_000;
 
     /** Grouped by liveness, most certain first. A volume is picked from the first group that has a match. */
     private final List<VolumeGroup> groups =
             Stream.of(NodeLiveness.values()).map(_ -> new VolumeGroup()).toList();
     /**
-     * Withdrawal counter. A failed search is retried if it has changed, because a volume may have moved to a group that
-     * was already searched.
+     * Modification count for withdrawals. A failed search is retried if the count has changed, because a volume may
+     * have moved to a group that was already searched.
      */
     private volatile int withdrawals;
 
@@ -44,7 +47,7 @@ public final class WritableVolumes {
 
     public int size() {
         int size = 0;
-        // Volumes move to earlier groups, so counting in reverse does not miss one that moves concurrently.
+        // Count in reverse: volumes only move to earlier groups, so a concurrently moved volume is not missed.
         for (VolumeGroup group : groups.reversed()) size += group.size();
         return size;
     }

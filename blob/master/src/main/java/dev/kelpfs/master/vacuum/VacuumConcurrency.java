@@ -14,8 +14,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Limits the number of concurrent vacuums per server and prevents concurrent vacuums of the same volume. A volume needs
- * a free slot on every server that holds a replica, and acquires them atomically. Thread-safe.
+ * Limits the number of concurrent vacuums per server and prevents concurrent vacuums of the same volume. A vacuum needs
+ * a free slot on every server that holds a replica, and acquires all of these slots atomically. Thread-safe.
  */
 final class VacuumConcurrency {
     private final int perServer;
@@ -33,8 +33,9 @@ final class VacuumConcurrency {
     }
 
     /**
-     * Removes the first volume in {@code pending} whose servers all have a free slot and acquires those slots, blocking
-     * until there is one. Threads may share the list, which only this class may modify.
+     * Blocks until some volume in {@code pending} has a free slot on all of its servers, then acquires those slots and
+     * removes the volume from the list. The list may be shared between threads, but must only be modified through this
+     * class.
      *
      * @return the volume, or empty once the list is empty
      */
@@ -60,7 +61,7 @@ final class VacuumConcurrency {
     }
 
     /**
-     * Clears a list that other threads may be waiting on.
+     * Clears the pending list and wakes any threads blocked in {@link #take}.
      *
      * @return the number of volumes removed
      */

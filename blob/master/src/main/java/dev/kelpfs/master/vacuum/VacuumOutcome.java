@@ -13,9 +13,9 @@ sealed interface VacuumOutcome {
     record Clean() implements VacuumOutcome {}
 
     /**
-     * Replicas were left uncompacted.
+     * At least one replica could not be compacted.
      *
-     * @param reason which server failed, and how
+     * @param reason the failed server and the cause
      */
     record Failed(String reason) implements VacuumOutcome {}
 }

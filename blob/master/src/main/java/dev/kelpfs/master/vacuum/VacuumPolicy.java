@@ -26,7 +26,8 @@ final class VacuumPolicy {
         if (!volume.defect().isEmpty()) return new Decision.Skip(volume.defect());
         if (volume.readOnly() && !request.isForOneVolume()) return new Decision.Skip("read-only");
         boolean mayHaveGarbage = volume.deletedBytes() > 0 || volume.deletedFiles() > 0;
-        // Heartbeat data is a few seconds old, which matters only for an explicit request.
+        // Heartbeat statistics can be a few seconds stale, so always check the servers when a specific volume is
+        // requested.
         boolean worthChecking = mayHaveGarbage || request.isForOneVolume() || request.garbageThreshold() <= 0;
         return worthChecking ? new Decision.Check() : new Decision.Clean();
     }

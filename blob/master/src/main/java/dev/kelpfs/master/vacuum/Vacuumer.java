@@ -28,12 +28,12 @@ public final class Vacuumer {
     private static final int MAX_LISTED_FAILURES = 5;
 
     /**
-     * The result of a request.
+     * The result of a vacuum request.
      *
      * @param rewritten number of volumes compacted
      * @param clean number of volumes below the garbage threshold
-     * @param skipped one line with the reason for each volume that must not be vacuumed now
-     * @param failures one line for each volume that failed
+     * @param skipped one message per skipped volume, with the reason
+     * @param failures one message per failed volume
      */
     public record Summary(int rewritten, int clean, List<String> skipped, List<String> failures) {
         public Summary {
@@ -61,7 +61,7 @@ public final class Vacuumer {
      * Creates the vacuumer.
      *
      * @param threads must tolerate many blocked tasks
-     * @param isLeader checked before each volume; once it is false, no more are started
+     * @param isLeader checked before each volume; once it returns false, the remaining volumes are cancelled
      * @param perServer maximum number of concurrent vacuums per server, at least 1
      * @param preallocateBytes disk space to preallocate for each compacted copy; 0 for none
      */
@@ -110,7 +110,7 @@ public final class Vacuumer {
         return summary;
     }
 
-    /** A running request, whose workers share its list of volumes. */
+    /** The state of a running vacuum request. Its workers share one list of pending volumes. */
     private final class Work {
         private final double garbageThreshold;
         private final List<VolumeView> pending;

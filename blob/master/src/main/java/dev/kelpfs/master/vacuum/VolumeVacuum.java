@@ -23,21 +23,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Vacuums one volume. Queries each server for its replica's garbage ratio, has those above the threshold write a
- * compacted copy next to the original, and commits the copies one by one once all are complete. A failure before the
- * commit leaves all replicas unchanged. Thread-safe.
+ * Vacuums one volume in three phases: check each replica's garbage ratio, compact the replicas above the threshold into
+ * new files, and commit them one by one once all compactions are complete. A failure before the commit leaves all
+ * replicas unchanged. Thread-safe.
  */
 final class VolumeVacuum {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeVacuum.class);
     private static final Duration CLEANUP_DEADLINE = Duration.ofMinutes(1);
     private static final int MIB_PER_MINUTE = 1000;
     /**
-     * Compaction deadline as a multiple of the check deadline: a check only counts, whereas a compaction reads and
-     * writes.
+     * Compaction deadline as a multiple of the check deadline. A compaction rewrites the data, so it takes much longer
+     * than a check.
      */
     private static final int COMPACT_DEADLINE_FACTOR = 3;
     /**
-     * Maximum wait for writers that hold an unused file id. Later writes are carried over too, but cost an extra round.
+     * Maximum wait for outstanding writes to already assigned file ids. Later writes are not lost, but need an extra
+     * catch-up round.
      */
     private static final Duration MAX_WAIT_FOR_WRITERS = Duration.ofSeconds(30);
 
@@ -51,7 +52,7 @@ final class VolumeVacuum {
     private final Duration checkDeadline;
 
     /**
-     * Creates the vacuum.
+     * Creates an instance.
      *
      * @param preallocateBytes disk space to preallocate for each compacted copy; 0 for none
      */

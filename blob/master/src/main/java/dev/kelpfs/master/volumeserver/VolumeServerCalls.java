@@ -13,8 +13,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * gRPC client for volume servers. Calls block until their deadline at most, and are interruptible on virtual threads.
- * Thread-safe.
+ * gRPC client for volume servers. Calls block until they complete or time out, and are interruptible on virtual
+ * threads. Thread-safe.
  */
 public final class VolumeServerCalls {
     /** A single gRPC call. */
@@ -51,7 +51,7 @@ public final class VolumeServerCalls {
     /**
      * Pings a server.
      *
-     * @throws StatusRuntimeException if it did not respond or refused; see the status
+     * @throws StatusRuntimeException if the ping timed out or the connection was refused
      */
     public void ping(ServerAddress address, Duration deadline) {
         try {

@@ -31,8 +31,7 @@ public final class ClusterMembers {
     /**
      * A connected member.
      *
-     * @param store the filer's store signature, or 0 if not reported; if it changes while an old stream is still open,
-     *     the latest wins
+     * @param store the filer's store signature from its most recent stream, or 0 if not reported
      */
     private record Member(KeepConnectedRequest first, int store, long createdNanos, int streams) {}
 
@@ -95,7 +94,7 @@ public final class ClusterMembers {
         return Optional.of(update(request, false));
     }
 
-    /** Returns a group's filers as add updates. */
+    /** Returns a member-added update for each filer in the group. */
     synchronized List<ClusterNodeUpdate> filersOf(String group) {
         List<ClusterNodeUpdate> filers = new ArrayList<>();
         members.forEach((key, member) -> {

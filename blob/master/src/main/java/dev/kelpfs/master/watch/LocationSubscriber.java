@@ -63,7 +63,7 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
         return store;
     }
 
-    /** The first message identifies the client; later ones are ignored. */
+    /** Handles a client message. Only the first message, which identifies the client, is used. */
     @Override
     public void onNext(KeepConnectedRequest message) {
         KeepConnectedRequest identification = subscriptions.withAddress(message);
@@ -94,8 +94,7 @@ final class LocationSubscriber implements StreamObserver<KeepConnectedRequest> {
             }
         }
         subscriptions.tooSlow();
-        // Outside the lock, because this member's departure is announced to other subscribers, which have their own
-        // locks.
+        // End the stream outside the lock: announcing the departure takes other subscribers' locks and could deadlock.
         end(Status.RESOURCE_EXHAUSTED.withDescription(
                 "client is too slow: " + QUEUE_LIMIT + " updates are queued; reconnect to get a full list"));
     }

@@ -37,7 +37,7 @@ public final class LocationSubscriptions implements AutoCloseable {
     private final LockRingNotifier lockRings;
     private final RandomGenerator random;
     private final Runnable onTooSlow;
-    /** Insertion-ordered, because identity-hash order would differ between simulation runs with the same seed. */
+    /** Subscribers in insertion order. Identity hash order would make seeded simulations nondeterministic. */
     private final Set<LocationSubscriber> subscribers = new CopyOnWriteArraySet<>();
 
     /**
@@ -75,7 +75,7 @@ public final class LocationSubscriptions implements AutoCloseable {
         return new LocationSubscriber(this, responses, KelpPeerHeader.isKelpCaller(), KelpPeerHeader.filerStore());
     }
 
-    /** Sends a change to all subscribers. Returns quickly; changes must be passed in order. */
+    /** Sends a change to all subscribers. Returns quickly. The caller must announce changes in order. */
     public void announce(LocationChange change) {
         announce(message(location(change)));
     }
@@ -114,7 +114,9 @@ public final class LocationSubscriptions implements AutoCloseable {
         if (subscriber.isKelp()) subscriber.send(KeepConnectedResponse.getDefaultInstance());
     }
 
-    /** Assigns a random address to a request that has none, to tell such clients apart. */
+    /**
+     * Assigns a random id as the client address if the request has none, so that anonymous clients can be told apart.
+     */
     KeepConnectedRequest withAddress(KeepConnectedRequest request) {
         if (!request.getClientAddress().isEmpty()) return request;
         return request.toBuilder()

@@ -85,8 +85,8 @@ final class LockRingNotifier {
     }
 
     /**
-     * Versions are based on the wall clock, so that they keep increasing across leader changes. A version is never
-     * reused.
+     * Returns the next ring version. Versions are based on the wall clock, so that they keep increasing across leader
+     * changes, and are never reused.
      */
     @GuardedBy("this")
     private long nextVersion() {

@@ -70,12 +70,12 @@ class PlacementRuleTest {
         List<CandidateNode> one = List.of(new CandidateNode("a", "dc1", "r1", "h1", 5));
         assertThat(reason(List.of(), "000")).contains("no volume server is connected");
         assertThat(reason(one, "001"))
-                .isEqualTo("replication 001 needs 2 servers in one rack, 1 is known; start another volume server");
+                .isEqualTo("replication 001 needs 2 servers in one rack, but only 1 is known; start another volume server");
         assertThat(reason(one, "010"))
                 .isEqualTo(
-                        "replication 010 needs 2 racks in one data center, 1 is known; start a volume server with -rack");
+                        "replication 010 needs 2 racks in one data center, but only 1 is known; start a volume server with -rack");
         assertThat(reason(one, "100"))
-                .isEqualTo("replication 100 needs 2 data centers, 1 is known; start a volume server with -dataCenter");
+                .isEqualTo("replication 100 needs 2 data centers, but only 1 is known; start a volume server with -dataCenter");
     }
 
     @Test
@@ -98,7 +98,7 @@ class PlacementRuleTest {
         assertThat(reason(List.of(), onSsd))
                 .isEqualTo("no volume server with ssd disks is connected; start one with -disk=ssd");
         assertThat(reason(List.of(new CandidateNode("a", "dc1", "r1", "h1", 5)), onSsd))
-                .isEqualTo("replication 010 on ssd disks needs 2 racks in one data center, 1 is known;"
+                .isEqualTo("replication 010 on ssd disks needs 2 racks in one data center, but only 1 is known;"
                         + " start a volume server with -rack and -disk=ssd");
     }
 

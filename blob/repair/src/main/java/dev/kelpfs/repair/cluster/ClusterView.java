@@ -33,8 +33,8 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
     /**
      * Builds a view from a master's topology.
      *
-     * @param erasureCoded volumes with enough shards to be readable, which are omitted: a replica on a server that was
-     *     down during encoding is older than the shards and must not be copied
+     * @param erasureCoded volumes that are readable from their shards. They are omitted, because any leftover regular
+     *     replica is stale and must not be copied
      * @throws IllegalArgumentException if a server address is invalid
      */
     public static ClusterView of(TopologyInfo topology, Set<VolumeId> erasureCoded) {
@@ -63,7 +63,7 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
         return volumes.stream().filter(volume -> volume.id().equals(id)).findFirst();
     }
 
-    /** Returns a view with the same volumes but without the given servers as copy targets. */
+    /** Returns a view with the same volumes, in which the given servers are excluded as copy targets. */
     public ClusterView withoutTargets(Set<ServerAddress> excluded) {
         return new ClusterView(
                 servers.stream()

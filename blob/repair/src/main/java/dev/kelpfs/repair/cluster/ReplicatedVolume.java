@@ -7,10 +7,10 @@ import dev.kelpfs.core.VolumeId;
 import java.util.List;
 
 /**
- * A volume and all its known replicas, of which there is at least one.
+ * A volume and all its known replicas. Always has at least one replica.
  *
  * @param conflict why the replicas are inconsistent, for example because their collections differ; empty if they are
- *     consistent. Such volumes are left to an administrator
+ *     consistent. Conflicts must be resolved manually
  */
 public record ReplicatedVolume(
         VolumeId id,

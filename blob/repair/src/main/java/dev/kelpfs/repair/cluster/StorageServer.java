@@ -28,9 +28,9 @@ public record StorageServer(
     }
 
     /**
-     * Parses a server's address from the master's description of it.
+     * Parses a server's address from its entry in the master's topology.
      *
-     * @throws IllegalArgumentException if it cannot be parsed
+     * @throws IllegalArgumentException if the address cannot be parsed
      */
     public static ServerAddress address(DataNodeInfo node) {
         return ServerAddress.parse(node.getAddress().isEmpty() ? node.getId() : node.getAddress(), node.getGrpcPort());

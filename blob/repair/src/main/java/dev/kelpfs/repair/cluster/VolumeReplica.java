@@ -5,12 +5,12 @@ import dev.kelpfs.core.DiskType;
 /**
  * One replica of a volume.
  *
- * @param bytes size of its data file
- * @param files number of files stored since the last vacuum, including deleted ones
- * @param deleted how many of those were deleted or overwritten
+ * @param bytes size of the data file
+ * @param files number of files stored since the last vacuum, including deleted files
+ * @param deleted number of files that were deleted or overwritten
  * @param revision number of vacuums so far
  * @param modifiedEpochSeconds time of the last write
- * @param tiered whether its data is in a remote tier
+ * @param tiered whether the data is in a remote tier
  */
 public record VolumeReplica(
         StorageServer server,

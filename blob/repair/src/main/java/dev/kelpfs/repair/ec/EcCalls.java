@@ -31,8 +31,8 @@ import java.util.function.Function;
 /**
  * Blocking gRPC calls to volume servers for one regular or erasure-coded volume. Shard sets are passed as bit masks.
  *
- * <p>Calls that unmount or delete data first confirm the admin lock. The previous step may have taken hours, and
- * another administrator who acquired the lock in the meantime may have deleted the other copy.
+ * <p>Calls that unmount or delete data first verify that the admin lock is still held. The previous step may have taken
+ * hours, during which another administrator may have acquired the lock and deleted the only other copy.
  */
 record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     /** Mask of all possible shard ids, for any ratio. */
@@ -42,7 +42,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
         return new VolumeServers(context.channels());
     }
 
-    /** Runs a cancellable call that transfers or generates a lot of data. */
+    /** Runs a long-running, cancellable call, such as a bulk copy or an encode. */
     private <A> A callLong(String what, ServerAddress server, Function<VolumeServerBlockingStub, A> call)
             throws StepFailedException {
         return context.cancellation().during(() -> servers().invoke(what, server, VolumeServers.LONG_TIMEOUT, call));
@@ -124,7 +124,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                         .build()));
     }
 
-    /** Copies the deletion journal to another server, which merges it into its own. */
+    /** Copies the deletion journal to another server, which merges it with its local journal. */
     void copyJournal(ServerAddress from, ServerAddress to) throws StepFailedException {
         servers()
                 .invoke(
@@ -157,9 +157,9 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     }
 
     /**
-     * Mounts shards that a server cannot serve because their index is lost, fetching the index from another server.
+     * Mounts shards whose index file is lost, fetching the index from another server.
      *
-     * @return the volume's shards that the server now serves; 0 if it has none or does not respond
+     * @return the volume's shards that the server now serves; 0 if the server has none or does not respond
      */
     int mountWithoutIndex(ServerAddress server) {
         return mountAvailable(server, VolumeEcShardsMountRequest.newBuilder().setRecoverMissingIndex(true));
@@ -256,7 +256,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                                 .build()));
     }
 
-    /** Rebuilds the shards that a server lacks from those it has. */
+    /** Reconstructs the missing shards on a server from the shards stored there. */
     void rebuild(ServerAddress server) throws StepFailedException {
         callLong(
                 "rebuild shards of volume " + id,
@@ -296,7 +296,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
         return true;
     }
 
-    /** Reads every file from the shards, wherever they are stored. */
+    /** Verifies the shards with a full scrub, which reads every file from both local and remote shards. */
     ScrubEcVolumeResponse readAll(ServerAddress server) throws StepFailedException {
         return callLong(
                 "read all files in the shards of volume " + id,

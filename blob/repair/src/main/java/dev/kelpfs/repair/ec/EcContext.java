@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
  * Dependencies for operations on erasure-coded volumes. Thread-safe if its components are.
  *
  * @param master returns the current cluster state
- * @param mayContinue false once the lock is lost; checked between steps
+ * @param mayContinue returns false once the admin lock is lost; checked between steps
  * @param progress receives a message for each completed step
  * @param bytesPerSecond rate limit for each shard copy; 0 uses the receiving server's limit
  * @param cancellation cancels copying, encoding and rebuilding
@@ -60,8 +60,8 @@ public record EcContext(
     }
 
     /**
-     * Waits until the master reflects the new state. Clients locate files through the master, so old copies must not be
-     * deleted before then.
+     * Polls the master until its topology satisfies the condition. Clients locate files through the master, so old
+     * copies must not be deleted before then.
      *
      * @param what completes the message "timed out waiting for the master to see ..."
      */

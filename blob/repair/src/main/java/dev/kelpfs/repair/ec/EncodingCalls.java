@@ -31,7 +31,7 @@ record EncodingCalls(RpcChannels channels) {
                     .getVolumesList());
         } catch (StatusRuntimeException failed) {
             if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
-            throw failed("list the ratios of its erasure-coded volumes", server, failed);
+            throw failed("list EC shard ratios", server, failed);
         }
     }
 

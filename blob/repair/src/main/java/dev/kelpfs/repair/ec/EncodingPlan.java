@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * The plan for encoding a volume. Planning has no side effects.
  *
- * @param source the server that encodes its replica, chosen for having the most free space
+ * @param source the server that generates the shards: the replica holder with the most free space
  * @param moves the shard moves to other servers
  * @param result the resulting shard layout
  * @param before the fault tolerance of the replicas

@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * The number of arbitrary servers, racks or data centers that can fail simultaneously without making a volume
+ * The number of servers, racks or data centers that can fail simultaneously, in the worst case, without making a volume
  * unreadable. Immutable.
  */
 public record FaultTolerance(int servers, int racks, int dataCenters) {
     /**
-     * Computes the tolerance of a replicated volume, which needs one surviving replica.
+     * Computes the fault tolerance of a replicated volume, which needs one surviving replica.
      *
-     * @param placement the volume's placement, also taken into account because some replicas may be offline
+     * @param placement the volume's replication setting, used as a lower bound because some replicas may be offline
      */
     static FaultTolerance ofReplicas(Collection<EcServer> holders, ReplicaPlacement placement) {
         return new FaultTolerance(
@@ -58,7 +58,7 @@ public record FaultTolerance(int servers, int racks, int dataCenters) {
         return lost;
     }
 
-    /** Returns whether this tolerates at least the same failures as the other. */
+    /** Returns whether this fault tolerance is at least as high as {@code other} for every failure domain. */
     public boolean covers(FaultTolerance other) {
         return servers >= other.servers && racks >= other.racks && dataCenters >= other.dataCenters;
     }

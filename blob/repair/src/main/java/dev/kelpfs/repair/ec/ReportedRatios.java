@@ -32,7 +32,10 @@ public final class ReportedRatios implements ShardRatios {
         this.calls = new EncodingCalls(channels);
     }
 
-    /** Blocks while querying the servers. Each is queried at most once, with a timeout of a few seconds. */
+    /**
+     * Returns the shard ratios, blocking while it queries servers for uncached ones. Each server is queried at most
+     * once, with a timeout of a few seconds.
+     */
     @Override
     public Map<VolumeId, ShardRatio> of(Collection<Run> runs) {
         if (known.size() > MAX_CACHED) known.clear();

@@ -16,9 +16,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Plans shard placement across all volumes so that each shard exists once, each server, rack and data center holds as
- * few shards of a volume as possible, and server usage is roughly even. Each step assumes that the previous ones are
- * complete. Has no side effects; an instance is used once.
+ * Plans shard rebalancing across all volumes. The goals are no duplicate shards, as few shards of a volume as possible
+ * per server, rack and data center, and roughly even server usage. Each step assumes that the previous steps are
+ * complete. Has no side effects. Single use.
  */
 public final class ShardBalance {
     private final Map<ServerAddress, EcServer> servers = new LinkedHashMap<>();
@@ -64,7 +64,7 @@ public final class ShardBalance {
     /**
      * Plans the rebalancing.
      *
-     * @return steps for only those volumes that need changes
+     * @return the steps for each volume that needs changes
      */
     public static List<Steps> plan(EcCluster cluster, Predicate<VolumeShards> wanted) {
         ShardBalance balance = new ShardBalance(cluster);
@@ -119,7 +119,10 @@ public final class ShardBalance {
         return surplus;
     }
 
-    /** Moves one shard from a fuller server to an emptier one, provided that its volume's spread does not get worse. */
+    /**
+     * Plans the move of one shard from a fuller server to an emptier one, provided that the volume's spread across
+     * failure domains does not get worse.
+     */
     private boolean moveToEmptierServer() {
         List<EcServer> byUsage = servers.values().stream()
                 .sorted(Comparator.comparingDouble(EcServer::usage).thenComparing(EcServer::toString))

@@ -70,7 +70,7 @@ public final class ShardBalancing {
         new ShardMoves(context, calls).apply(steps.moves());
     }
 
-    /** Verifies directly that other servers have the shards, because the master's view may be stale. */
+    /** Verifies with the other servers that they have the shards, because the master's view may be stale. */
     private static void requireElsewhere(EcCalls calls, ShardBalance.Steps steps, ServerAddress server, int shards)
             throws StepFailedException {
         int found = 0;
@@ -78,7 +78,7 @@ public final class ShardBalancing {
             int stay = steps.volume().on(other) & ~steps.surplus().getOrDefault(other, 0);
             if (other.equals(server) || (stay & shards) == 0) continue;
             found |= calls.mounted(other) & stay;
-            // Preserve deletions that only the server losing its shards has recorded.
+            // Copy the deletion journal first, since this server may have deletions that the others missed.
             calls.copyJournal(server, other);
         }
         if ((found & shards) != shards) {

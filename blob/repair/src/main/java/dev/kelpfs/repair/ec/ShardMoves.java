@@ -9,7 +9,7 @@ import java.util.Map;
 
 /**
  * Moves the shards of one volume. To keep reads available, a shard is deleted from the source only after the target has
- * mounted it and the master lists it there.
+ * mounted it and reported it to the master.
  */
 record ShardMoves(EcContext context, EcCalls calls) {
     private record Route(ServerAddress from, ServerAddress to) {}

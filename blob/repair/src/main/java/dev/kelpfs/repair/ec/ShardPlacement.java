@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Chooses servers for a volume's shards. In order of priority: no server holds more shards than the volume can lose;
- * shards are spread evenly across data centers, racks and servers; well-placed shards are not moved. Stateless.
+ * Chooses servers for a volume's shards. In order of priority: no server holds more shards than the volume has parity
+ * shards; shards are spread evenly across data centers, racks and servers; well-placed shards are not moved. Stateless.
  */
 public final class ShardPlacement {
     private ShardPlacement() {}
@@ -19,9 +19,9 @@ public final class ShardPlacement {
     public record Move(int shard, ServerAddress from, ServerAddress to) {}
 
     /**
-     * Returns the moves that bring the existing shards, each held by one server, to their chosen servers.
+     * Returns the moves needed to reach the target shard distribution. Assumes that there are no duplicate shards.
      *
-     * @param servers all servers that may hold shards; shards on any other server are moved off it
+     * @param servers all servers that may hold shards; any other server is drained
      */
     static List<Move> moves(VolumeShards volume, List<EcServer> servers) {
         Map<ServerAddress, Integer> shares = shares(Integer.bitCount(volume.present()), volume, servers);
@@ -32,7 +32,7 @@ public final class ShardPlacement {
                 .sorted(Comparator.comparing(ServerAddress::toString))
                 .toList()) {
             int surplus = Integer.bitCount(volume.on(from)) - shares.getOrDefault(from, 0);
-            // Move the highest shards first: they are parity shards, which are read only after a loss.
+            // Move the highest shard ids first: these are parity shards, which are only read during recovery.
             for (int remaining = volume.on(from); surplus > 0 && remaining != 0; surplus--) {
                 int shard = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(remaining);
                 remaining &= ~(1 << shard);
@@ -60,7 +60,7 @@ public final class ShardPlacement {
         return shares.byServer;
     }
 
-    /** The shards assigned so far. */
+    /** The number of shards assigned so far to each server, rack and data center. */
     private static final class Shares {
         private final VolumeShards volume;
         private final Map<ServerAddress, Integer> byServer = new HashMap<>();

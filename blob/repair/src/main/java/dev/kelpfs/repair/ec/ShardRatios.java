@@ -14,9 +14,9 @@ public interface ShardRatios {
     ShardRatios DEFAULT = _ -> Map.of();
 
     /**
-     * A volume and the encoder run that generated its shards.
+     * Identifies one encoding of a volume and the servers that hold its shards.
      *
-     * @param encodeEpochNanos identifies the run; 0 if unknown
+     * @param encodeEpochNanos the encoding timestamp; 0 if unknown
      */
     record Run(VolumeId volume, long encodeEpochNanos, Set<ServerAddress> holders) {}
 

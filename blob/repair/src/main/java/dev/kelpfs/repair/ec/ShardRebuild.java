@@ -5,7 +5,7 @@ import dev.kelpfs.repair.step.StepFailedException;
 import java.util.List;
 import java.util.Map;
 
-/** Rebuilds a volume's lost shards, reading as many surviving shards as the volume has data shards. */
+/** Rebuilds a volume's lost shards from the minimum required number of surviving shards. */
 public final class ShardRebuild {
     private final EcContext context;
 
@@ -16,7 +16,7 @@ public final class ShardRebuild {
     /**
      * Rebuilds all missing shards on one server, then distributes them.
      *
-     * @throws StepFailedException on failure; rebuilt shards are kept, and a retry resumes from that point
+     * @throws StepFailedException on failure; rebuilt shards are kept, and a retry resumes where this attempt stopped
      */
     public void rebuild(EcCluster cluster, VolumeShards known) throws StepFailedException, InterruptedException {
         context.requireLock();
@@ -33,7 +33,7 @@ public final class ShardRebuild {
                 int useful = holder.getValue() & ~volume.on(rebuilder) & ~copied;
                 int stillNeeded = volume.ratio().data() - Integer.bitCount(volume.on(rebuilder) | copied);
                 int needed = lowest(useful, stillNeeded);
-                // Any server may have deletions that the others missed.
+                // Merge every server's deletion journal, since each may have deletions that the others missed.
                 if (needed == 0 && !holder.getKey().equals(rebuilder)) calls.copyJournal(holder.getKey(), rebuilder);
                 if (needed == 0) continue;
                 copied |= needed;
@@ -69,9 +69,9 @@ public final class ShardRebuild {
     }
 
     /**
-     * Returns the lowest shards in the mask.
+     * Returns a mask of the lowest {@code count} shard ids in {@code bits}.
      *
-     * @param count the number of shards to return
+     * @param count the number of shards to select
      */
     private static int lowest(int bits, int count) {
         int chosen = 0;

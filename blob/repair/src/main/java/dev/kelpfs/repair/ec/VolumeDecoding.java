@@ -47,7 +47,7 @@ public final class VolumeDecoding {
                 return;
             }
         } else {
-            // An earlier run was interrupted near its end.
+            // A regular replica already exists, so an earlier decode was interrupted near its end.
             if (plain.size() > 1) {
                 throw new StepFailedException(volume + " has " + plain.size()
                         + " regular replicas in addition to its shards; remove the older ones");
@@ -73,7 +73,8 @@ public final class VolumeDecoding {
         check.replayDeletions(id, volume.collection(), volume.shards().keySet(), target);
         context.requireLock();
         for (ServerAddress holder : volume.shards().keySet()) calls.deleteShards(holder, EcCalls.ANY_SHARD);
-        // Must come last: otherwise, after an interruption, leftover shards could be mistaken for the newer state.
+        // Make the volume writable last. Otherwise, after an interruption, leftover shards could be mistaken for newer
+        // data.
         calls.markWritable(target);
         context.progress().accept("volume " + id + " decoded to a regular volume on " + target);
     }
@@ -98,7 +99,7 @@ public final class VolumeDecoding {
     /**
      * Collects the data shards on one server and decodes them there.
      *
-     * @return false if all files had been deleted
+     * @return false if the volume has no live files, so no regular volume was created
      */
     private boolean decodeOnOneServer(EcCalls calls, VolumeShards volume) throws StepFailedException {
         if ((volume.missing() & volume.ratio().dataBits()) != 0) {
@@ -111,7 +112,7 @@ public final class VolumeDecoding {
             if (holder.getKey().equals(target)) continue;
             context.requireLock();
             int needed = holder.getValue() & volume.ratio().dataBits() & ~localShards;
-            // Any server may have deletions that the others missed.
+            // Merge every server's deletion journal, since each may have deletions that the others missed.
             if (needed == 0) calls.copyJournal(holder.getKey(), target);
             else calls.copy(holder.getKey(), target, needed);
             localShards |= needed;

@@ -58,7 +58,8 @@ public final class VolumeEncoding {
         context.requireLock();
         VolumeShards old = cluster.ecVolumes().get(id);
         if (old != null && old.missing() == 0) {
-            // An earlier run was interrupted near its end, or a server holding a replica was down at the time.
+            // All shards exist already: an earlier run was interrupted near its end, or a replica's server was down
+            // during encoding.
             check.requireAllInShards(
                     id, calls.collection(), addresses(), old.shards().keySet());
             removeReplicas();
@@ -77,7 +78,7 @@ public final class VolumeEncoding {
             for (PlainReplica replica : replicas) calls.markReadOnly(replica.server());
             reconcileReplicas();
             context.requireLock();
-            // This includes shards from interrupted runs that were never mounted.
+            // Delete any old shards, including unmounted leftovers from interrupted runs.
             for (EcServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
             encode(plan);
             verifyShards(plan.source());
@@ -112,12 +113,12 @@ public final class VolumeEncoding {
         }
     }
 
-    /** Reconciles the replicas, so that the shards include files that only one of them has. */
+    /** Reconciles the replicas before encoding, so that the shards include files that exist in only one replica. */
     private void reconcileReplicas() throws StepFailedException {
         ReplicaReconciler reconciler = new ReplicaReconciler(context.channels(), context.random());
         List<ServerAddress> addresses = addresses();
         if (reconciler.reconcile(id, addresses, ReplicaReconciler.Mode.COMPARE).equal()) return;
-        // Missing files cannot be written to a read-only volume.
+        // Temporarily make the replicas writable, so that missing files can be copied to them.
         for (ServerAddress replica : addresses) calls.markWritable(replica);
         context.progress()
                 .accept(reconciler
@@ -155,7 +156,7 @@ public final class VolumeEncoding {
                 .files();
         VolumeShards volume = context.master().cluster().ecVolumes().get(id);
         if (volume == null) throw new StepFailedException("the master no longer lists the shards of volume " + id);
-        // Prefer a server that had no replica: it has only copied files, so this also verifies the copied index.
+        // Prefer a server that had no replica, so that the scrub also verifies a copied index.
         ServerAddress reader = volume.shards().keySet().stream()
                 .filter(server ->
                         replicas.stream().noneMatch(replica -> replica.server().equals(server)))
@@ -170,8 +171,8 @@ public final class VolumeEncoding {
     }
 
     /**
-     * Rolls back, but only while the lock is held: otherwise another administrator may have completed the encoding, and
-     * the shards may be the only data left.
+     * Rolls back the encoding, but only if the admin lock is still held. Otherwise another administrator may have
+     * completed the encoding, and the shards may be the only remaining copy of the data.
      */
     private void rollBack() {
         try {

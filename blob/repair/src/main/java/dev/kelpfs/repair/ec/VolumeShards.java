@@ -59,7 +59,7 @@ public record VolumeShards(
         return shards.getOrDefault(server, 0);
     }
 
-    /** Returns the server that holds the most shards in the mask. */
+    /** Returns the server that holds the largest number of the given shards. */
     ServerAddress holderOfMost(int bits) {
         return shards.entrySet().stream()
                 .max(Comparator.<Map.Entry<ServerAddress, Integer>>comparingInt(

@@ -17,7 +17,7 @@ import java.util.random.RandomGenerator;
 
 /** Finds and deletes a volume's unreferenced files. Thread-safe; different volumes may be searched concurrently. */
 public final class OrphanSearch {
-    /** Maximum per search; the next search finds the rest. */
+    /** Maximum number of orphans returned per search. Any others are found by the next search. */
     private static final int MAX_ORPHANS = 1_000_000;
 
     private final ReplicaFiles files;
@@ -45,10 +45,11 @@ public final class OrphanSearch {
     }
 
     /**
-     * Compares each replica of a volume with the references.
+     * Finds the orphans in each replica of a volume.
      *
      * @param referenced must include every reference that existed when the search began or was created since
-     * @param storedBefore newer files are treated as referenced, since their owner may still be writing the reference
+     * @param storedBefore the cutoff time; newer files are treated as referenced, since their metadata may not have
+     *     been written yet
      * @throws StepFailedException if a server rejects a call or does not respond
      */
     public List<Found> find(ReplicatedVolume volume, ReferencedFiles referenced, Instant storedBefore)
@@ -80,8 +81,8 @@ public final class OrphanSearch {
     /**
      * Deletes orphans from all replicas.
      *
-     * @param foundByAll delete only files that are orphans in every replica, since a file missing from some replica may
-     *     be the last copy
+     * @param foundByAll if true, delete only files that are orphans in every replica, since a file that is missing from
+     *     some replica may be the last copy
      * @return the number of files deleted
      */
     public int delete(VolumeId volume, List<Found> found, boolean foundByAll) throws StepFailedException {

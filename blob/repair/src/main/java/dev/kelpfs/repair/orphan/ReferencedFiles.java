@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** The set of referenced files in some volumes. Uses about 19 bytes of off-heap memory per file. Not thread-safe. */
+/**
+ * The set of file ids that are still referenced, grouped by volume. Uses about 19 bytes of off-heap memory per file.
+ * Not thread-safe.
+ */
 public final class ReferencedFiles implements AutoCloseable {
     private static final long PRESENT = IndexEntry.of(8, 1);
 

@@ -57,7 +57,7 @@ public final class MovePlanner {
         for (DiskType type : types.stream().sorted().toList()) {
             int before;
             do {
-                // A volume that could not be moved in one round may have a target in the next.
+                // Repeat until no progress is made: earlier moves may free up a target for a volume that had none.
                 before = planner.steps.size();
                 planner.balance(type, volumes);
             } while (planner.steps.size() > before);
@@ -87,7 +87,8 @@ public final class MovePlanner {
         List<VolumeReplica> others = volume.replicas().stream()
                 .filter(other -> other != candidate.replica)
                 .toList();
-        // Conflicting replicas may hold different files. A read-only replica may be left over from an interrupted move.
+        // Only drop this replica if the others are trustworthy: conflicting replicas may hold different files, and a
+        // read-only one may be left over from an interrupted move.
         boolean areComplete = volume.conflict().isEmpty() && others.stream().noneMatch(VolumeReplica::readOnly);
         if (areComplete
                 && others.size() == volume.placement().replicaCount()
@@ -108,7 +109,7 @@ public final class MovePlanner {
                                 + " free slots with volume.deleteEmpty, raise -max, or add a server"));
     }
 
-    /** Always moves from the fullest server that still has a movable volume. */
+    /** Balances one disk type greedily, always moving from the fullest server that still has a movable volume. */
     private void balance(DiskType type, List<ReplicatedVolume> volumes) {
         DiskLoads disks = loads(type);
         Map<String, Queue<Candidate>> replicas = new HashMap<>();
@@ -142,12 +143,12 @@ public final class MovePlanner {
     }
 
     /**
-     * Returns the next move off a server.
+     * Returns the next volume move away from the given server.
      *
-     * @param replicas the server's candidate replicas; those examined are removed from the queue
+     * @param replicas the server's candidate replicas; examined replicas are removed from the queue
      */
     private Optional<VolumeStep.Move> next(StorageServer source, DiskLoads disks, Queue<Candidate> replicas) {
-        // An over-capacity source is no reason to overfill another server.
+        // Never overfill the target, even if the source is over capacity.
         double maxTargetUsage = Math.min(1, disks.usage(source, -1));
         if (disks.targets
                 .best()
@@ -159,7 +160,7 @@ public final class MovePlanner {
                     target(candidate, _ -> true).filter(server -> disks.usage(server, 1) <= maxTargetUsage);
             if (target.isEmpty()) continue;
             return Optional.of(new VolumeStep.Move(
-                    candidate.volume, candidate.replica, target.get(), "is on a server with higher usage than others"));
+                    candidate.volume, candidate.replica, target.get(), "is on an overutilized server"));
         }
         return Optional.empty();
     }

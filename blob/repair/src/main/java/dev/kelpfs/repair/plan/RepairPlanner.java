@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * several steps gets one per plan. Has no side effects. Single use; not thread-safe.
  */
 public final class RepairPlanner {
-    /** Caps the number of replicas considered, because every combination is tried. */
+    /** Maximum number of replicas considered per volume, because the search over combinations is exponential. */
     private static final int MAX_REPLICAS = 12;
     /** Maximum number of servers listed in a message. */
     private static final int MAX_LISTED_SERVERS = 10;
@@ -93,7 +93,7 @@ public final class RepairPlanner {
                 .limit(MAX_REPLICAS)
                 .toList();
         List<VolumeReplica> chosen = List.of();
-        // Count down, so that for each size the combination with the best replicas comes first.
+        // Iterate in descending order, so that for each subset size the best replicas are tried first.
         for (int choice = (1 << best.size()) - 1; choice > 0; choice--) {
             int size = Integer.bitCount(choice);
             if (size <= chosen.size() || size > volume.placement().replicaCount()) continue;

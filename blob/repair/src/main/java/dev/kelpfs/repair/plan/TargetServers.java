@@ -15,19 +15,20 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Candidate target servers, sorted within each rack. Whether a server may hold another replica depends only on its
- * rack, so a plan for a million volumes does not have to try every server for every volume. Not thread-safe.
+ * Candidate target servers, sorted within each rack. Placement validity depends only on the rack, so the planner checks
+ * one server per rack instead of every server, which matters with a million volumes. Not thread-safe.
  */
 final class TargetServers {
     private final Comparator<StorageServer> order;
-    /** Keyed by data center and rack. */
+    /** Sorted servers, keyed by data center and rack. */
     private final Map<List<String>, NavigableSet<StorageServer>> racks = new TreeMap<>(
             Comparator.comparing((List<String> rack) -> rack.getFirst()).thenComparing(List::getLast));
 
     /**
      * Creates the index.
      *
-     * @param order best first; must distinguish all servers, and its inputs may only be modified within {@link #change}
+     * @param order sorts the best server first; must be a total order, and its sort keys may only be modified within
+     *     {@link #change}
      */
     TargetServers(Collection<StorageServer> servers, Comparator<StorageServer> order) {
         this.order = order;
@@ -39,7 +40,7 @@ final class TargetServers {
         return List.of(server.dataCenter(), server.rack());
     }
 
-    /** Runs an action that changes a server's sort position. */
+    /** Runs an action that modifies a server's sort key, and repositions the server accordingly. */
     void change(StorageServer server, Runnable change) {
         NavigableSet<StorageServer> rack = racks.get(rack(server));
         boolean isKnown = rack != null && rack.remove(server);

@@ -9,13 +9,13 @@ import java.util.List;
 public sealed interface VolumeStep {
     ReplicatedVolume volume();
 
-    /** Describes the problem and the step, for messages. */
+    /** Returns a human-readable description of the problem and the planned action. */
     String describe();
 
     /**
      * Creates an additional replica.
      *
-     * @param reason what is missing
+     * @param reason why the replica is needed
      */
     record Add(ReplicatedVolume volume, VolumeReplica source, StorageServer target, String reason)
             implements VolumeStep {
@@ -56,7 +56,7 @@ public sealed interface VolumeStep {
     }
 
     /**
-     * No automatic step is possible.
+     * A problem that cannot be repaired automatically.
      *
      * @param reason the problem and a suggested fix
      */

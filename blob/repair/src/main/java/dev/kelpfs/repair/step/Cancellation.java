@@ -3,8 +3,8 @@ package dev.kelpfs.repair.step;
 import io.grpc.Context;
 
 /**
- * Cancels an in-progress volume or shard copy. The receiving server deletes its partial data. Short calls are not
- * cancelled, so that a repair can clean up after itself. Thread-safe.
+ * Cancellation handle for a volume or shard copy. On cancellation, the receiving server deletes its partial data. Short
+ * calls are not affected, so that a cancelled repair can still clean up. Thread-safe.
  */
 public final class Cancellation {
     private final Context.CancellableContext context = Context.ROOT.withCancellation();

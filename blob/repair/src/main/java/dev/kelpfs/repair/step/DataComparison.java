@@ -20,11 +20,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds files that have the same length but different data in two replicas, because an overwrite reached only one of
- * them. Both servers read checksums only for the file groups whose hashes differ. Thread-safe.
+ * Finds files that have the same length but different content in two replicas, which happens when an overwrite reaches
+ * only one replica. Per-file checksums are fetched only for the file groups whose hashes differ. Thread-safe.
  */
 record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId volume) {
-    /** Maximum per comparison; the next one finds the rest. */
+    /** Maximum number of differences returned per comparison. Any others are found by the next comparison. */
     private static final int MAX_ROWS = 100_000;
 
     private record File(long entry, int checksum) {}
@@ -46,7 +46,7 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
                 File inFirst = files.get(key);
                 if (inFirst == null) return;
                 boolean differs = IndexEntry.bodyBytes(inFirst.entry) == IndexEntry.bodyBytes(inSecond.entry)
-                        // Old records store the checksum in a legacy format.
+                        // Compare in both directions, because either record may use the legacy checksum format.
                         && !NeedleChecksum.matches(inFirst.checksum, inSecond.checksum)
                         && !NeedleChecksum.matches(inSecond.checksum, inFirst.checksum);
                 if (differs) found.add(new Row(key, inFirst.entry, inSecond.entry));

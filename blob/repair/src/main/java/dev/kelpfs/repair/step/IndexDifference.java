@@ -5,12 +5,12 @@ import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.NeedleIndex;
 
 /**
- * Counts the files that the first of two replicas has and the second does not. Files deleted in the second are not
- * counted, because the deletion is newer. Immutable.
+ * Counts the live files in one replica that are missing or different in another. Files deleted in the second replica
+ * are not counted, because the deletion is newer. Immutable.
  *
  * @param onlyInFirst number of files missing from the second replica
  * @param otherLength number of files with a different length in the second replica
- * @param example the key of one such file
+ * @param example the key of one missing or different file
  */
 record IndexDifference(long onlyInFirst, long otherLength, NeedleKey example) {
     static IndexDifference between(NeedleIndex first, NeedleIndex second) {

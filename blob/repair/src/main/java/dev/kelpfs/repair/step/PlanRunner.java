@@ -64,7 +64,7 @@ public final class PlanRunner {
     /**
      * Runs the steps and returns when all have finished. A failed step does not stop the others.
      *
-     * @param mayContinue checked before each step and each deletion, which is skipped if it returns false
+     * @param mayContinue checked before each step and each deletion; if it returns false, that action is skipped
      * @return the outcomes, in step order
      * @throws InterruptedException if this thread is interrupted, in which case in-flight calls are cancelled
      */
@@ -148,7 +148,8 @@ public final class PlanRunner {
     /**
      * Runs one step.
      *
-     * @param unreachable the first failure for each server pair in which a server did not respond, keyed by their ids
+     * @param unreachable the first connectivity failure per source and target pair, used to skip later steps between
+     *     the same servers
      */
     private Outcome run(
             VolumeStep step, BooleanSupplier mayContinue, Observer observer, Map<String, String> unreachable) {

@@ -18,8 +18,8 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Applies per-file changes to two replicas that were compared. A file that a client has modified since is left
- * unchanged, so that no newer write is lost; the next comparison picks it up. SeaweedFS servers cannot perform this
+ * Applies per-file changes to reconcile two replicas. Changes are conditional: a file that a client has modified since
+ * the comparison is left for the next comparison, so that no newer write is lost. SeaweedFS servers do not support this
  * check. Not thread-safe.
  *
  * @param firstRevision the first replica's compaction revision when its index was read

@@ -26,7 +26,7 @@ import java.util.random.RandomGenerator;
  * thread-safe.
  */
 final class RemoteIndex implements AutoCloseable {
-    /** Accepts any compaction revision. */
+    /** Wildcard that matches any compaction revision. */
     private static final int ANY_REVISION = -1;
 
     private final ServerAddress server;
@@ -76,8 +76,8 @@ final class RemoteIndex implements AutoCloseable {
     }
 
     /**
-     * Fetches the index of an erasure-coded volume: all files it had when encoded, with later deletions marked. The
-     * caller must close it.
+     * Fetches the index of an erasure-coded volume, with deletions since the encoding applied. The caller must close
+     * the index.
      */
     static NeedleIndex ofShards(VolumeServers servers, VolumeName volume, ServerAddress holder, RandomGenerator random)
             throws StepFailedException {
@@ -100,7 +100,7 @@ final class RemoteIndex implements AutoCloseable {
         }
     }
 
-    /** Returns the keys deleted from an erasure-coded volume since it was encoded, according to one of its servers. */
+    /** Returns the keys in one server's deletion journal for an erasure-coded volume. */
     static List<Long> deletedInShards(VolumeServers servers, VolumeName volume, ServerAddress holder)
             throws StepFailedException {
         List<Long> keys = new ArrayList<>();
@@ -160,7 +160,10 @@ final class RemoteIndex implements AutoCloseable {
         return index;
     }
 
-    /** Returns the keys deleted before the replica's last vacuum, or empty if its server does not know them. */
+    /**
+     * Returns the keys deleted before the replica's last vacuum, or empty if the server has no tombstone file for that
+     * vacuum.
+     */
     Optional<Tombstones> tombstones(VolumeServers servers, VolumeId volume) throws StepFailedException {
         int revision = status.getCompactionRevision();
         if (revision == 0) return Optional.of(Tombstones.NONE);

@@ -12,16 +12,16 @@ import java.util.Optional;
  *
  * <p>A file missing from a replica was either never stored there or was deleted. Deletions are recorded in the index
  * until the next vacuum, and afterwards in the replica's tombstones. If the tombstones are unknown because a SeaweedFS
- * server vacuumed the replica, missing files are only counted.
+ * server vacuumed the replica, missing files are counted but not restored.
  *
  * @param missing files to store in the second replica
- * @param deleted keys to delete from the second replica because they are deleted in the first
+ * @param deleted keys to delete from the second replica because they are deleted in the first replica
  * @param changed files whose lengths differ; the most recently stored version wins
- * @param removed files in the first replica that were deleted from the second before its last vacuum
+ * @param removed files in the first replica that were deleted from the second replica before its last vacuum
  * @param unclear number of files missing from the second replica that may have been deleted and vacuumed there
  */
 record ReplicaDifferences(List<Row> missing, List<Row> deleted, List<Row> changed, List<Row> removed, long unclear) {
-    /** Maximum per list; the next comparison finds the rest. */
+    /** Maximum number of entries per list. Any others are found by the next comparison. */
     private static final int MAX_ROWS = 100_000;
 
     ReplicaDifferences {

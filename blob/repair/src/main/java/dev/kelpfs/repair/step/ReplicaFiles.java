@@ -38,7 +38,10 @@ public final class ReplicaFiles {
 
     /** Filters and receives files. */
     public interface Visitor {
-        /** Returns whether to visit the file. Timestamps are fetched from the server only for such files. */
+        /**
+         * Returns whether to visit the file. Timestamps are fetched from the server only for files that pass this
+         * filter.
+         */
         boolean isWanted(long keyBits);
 
         /**
@@ -50,9 +53,9 @@ public final class ReplicaFiles {
     }
 
     /**
-     * Visits the wanted files that were stored before the given time.
+     * Visits the files that pass the visitor's filter and were stored before the given time.
      *
-     * @return the total number of files in the replica, wanted or not
+     * @return the total number of live files in the replica, including those filtered out
      */
     public long forEachStoredBefore(VolumeId volume, ServerAddress server, Instant storedBefore, Visitor visitor)
             throws StepFailedException {
@@ -94,9 +97,9 @@ public final class ReplicaFiles {
     }
 
     /**
-     * Returns the given files that were stored in a replica after the given time.
+     * Filters the rows down to the files that were stored in a replica after the given time.
      *
-     * @param rows rows whose first entry belongs to this replica
+     * @param rows rows whose {@code first} entry comes from this replica
      */
     List<Row> storedAfter(VolumeId volume, List<Row> rows, long epochNanos, ServerAddress server)
             throws StepFailedException {

@@ -14,8 +14,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Reconciles a volume's replicas by applying missing files and missed deletions to each. Thread-safe; different volumes
- * may be reconciled concurrently.
+ * Reconciles a volume's replicas by applying missed writes and deletions to each replica. Thread-safe; different
+ * volumes may be reconciled concurrently.
  */
 public final class ReplicaReconciler {
     private static final int MAX_ROUNDS = 5;
@@ -24,11 +24,11 @@ public final class ReplicaReconciler {
     public enum Mode {
         /** Only report the differences. */
         COMPARE,
-        /** Give each replica the files it never received and the deletions it missed. */
+        /** Apply missed writes and deletions to each replica. */
         RECONCILE,
         /**
-         * Like {@link #RECONCILE}, but also restores a missing file when the replica's server does not know what was
-         * deleted before its last vacuum. Use this when a file held by only one replica must not be lost.
+         * Like {@link #RECONCILE}, but also restores missing files to a replica that has no tombstones, at the risk of
+         * resurrecting deleted files. Use this when a file held by only one replica must not be lost.
          */
         UNITE
     }
@@ -62,7 +62,8 @@ public final class ReplicaReconciler {
      * Compares the replicas and reconciles them.
      *
      * @param replicas the servers that hold a replica; they must accept writes unless the mode is compare-only
-     * @throws StepFailedException if a server rejects a call or does not respond; a retry resumes from that point
+     * @throws StepFailedException if a server rejects a call or does not respond; a retry resumes where this attempt
+     *     stopped
      */
     public Result reconcile(VolumeId volume, List<ServerAddress> replicas, Mode mode) throws StepFailedException {
         List<String> done = new ArrayList<>();
@@ -95,10 +96,10 @@ public final class ReplicaReconciler {
     }
 
     /**
-     * The files that one replica has and another lacks.
+     * The files that a source replica has and a target replica lacks.
      *
-     * @param files files that the target never had or has an older version of
-     * @param unclear number of files that the target may have deleted
+     * @param files files that are absent or outdated on the target
+     * @param unclear number of absent files that may have been deleted on the target
      * @param changes applies changes from the source to the target
      */
     record MissingFiles(List<Row> files, long unclear, RecordChanges changes) {
@@ -121,7 +122,8 @@ public final class ReplicaReconciler {
                 if (files.storedNanos(volume, row.keyBits(), row.first(), from)
                         > files.storedNanos(volume, row.keyBits(), row.second(), to)) found.add(row);
             }
-            // A replica that also missed other changes is stale: data that only it has was never acknowledged.
+            // Copy same-length overwrites only if the source is otherwise in sync. On a stale replica, they are
+            // unacknowledged writes.
             if (differences.isEmpty()) found.addAll(newer(volume, from, to));
             return new MissingFiles(
                     found,
@@ -136,7 +138,7 @@ public final class ReplicaReconciler {
         }
     }
 
-    /** Copies the files that a replica lacks from another replica, which may be read-only. */
+    /** Copies missing files from one replica to another. The source may be read-only. */
     void copyMissingFiles(VolumeId volume, ServerAddress from, ServerAddress to) throws StepFailedException {
         MissingFiles missingFiles = missingFiles(volume, from, to);
         for (Row row : missingFiles.files()) missingFiles.changes().storeInSecond(row);
@@ -159,7 +161,8 @@ public final class ReplicaReconciler {
         for (ServerAddress first : replicas) {
             for (ServerAddress second : replicas) {
                 if (first.equals(second)) continue;
-                // Fetch the revisions first, so that nothing is changed if a concurrent vacuum moves the records.
+                // Read the compaction revisions first, so that the changes are rejected if a concurrent vacuum moves
+                // the records.
                 RecordChanges changes = new RecordChanges(
                         servers, volume, revision(volume, first), first, revision(volume, second), second);
                 List<Row> newer = newer(volume, first, second);
@@ -225,7 +228,7 @@ public final class ReplicaReconciler {
                     second);
         }
         if (differences.isEmpty()) return;
-        // A file stored again after the vacuum is a lost write, not a deletion.
+        // A file that was rewritten after the vacuum is a missed write, so the tombstone does not apply.
         List<Row> storedAgain = tombstones.isEmpty()
                 ? List.of()
                 : files.storedAfter(

@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Compares a regular replica with the volume's shards when both exist, because encoding was interrupted or a server was
- * down at the time. Either may be deleted only if the other has all of its files. Thread-safe.
+ * down during it. The replica or the shards may be deleted only if the surviving copy has every file. Thread-safe.
  */
 public final class ShardedVolumeCheck {
     private final VolumeServers servers;
@@ -105,8 +105,8 @@ public final class ShardedVolumeCheck {
     }
 
     /**
-     * Verifies that the shards can be deleted and regenerated from a regular replica: it has all their files and none
-     * that were deleted from them.
+     * Verifies that the shards can be deleted and regenerated from a regular replica. The replica must have every file
+     * in the shards, and no file that was deleted from them.
      *
      * @throws StepFailedException with the reason if the shards must be kept
      */
@@ -139,7 +139,7 @@ public final class ShardedVolumeCheck {
                 VolumeServers.LONG_TIMEOUT,
                 stub -> stub.batchDelete(request.build()));
         for (DeleteResult result : response.getResultsList()) {
-            // 304 and 404 mean already deleted.
+            // Treat 304 and 404 as success: the file is already deleted.
             if (result.getStatus() < 300 || result.getStatus() == 304 || result.getStatus() == 404) continue;
             throw new StepFailedException(plain + " failed to delete " + result.getFileId() + ": " + result.getError());
         }

@@ -16,7 +16,10 @@ public final class StepFailedException extends Exception {
         super(message, cause);
     }
 
-    /** Returns whether a server did not respond, in which case other steps that involve it would also just time out. */
+    /**
+     * Returns whether the step failed because a server was unreachable, in which case other steps on that server would
+     * time out too.
+     */
     public boolean isUnreachable() {
         if (!(getCause() instanceof StatusRuntimeException failed)) return false;
         Status.Code code = failed.getStatus().getCode();

@@ -25,7 +25,9 @@ import java.util.random.RandomGenerator;
 
 /** Runs individual steps of a plan. Thread-safe; steps for different volumes may run concurrently. */
 public final class StepRunner {
-    /** Maximum number of comparisons, since in-sync replicas can appear to differ during a write. */
+    /**
+     * Maximum number of digest comparisons after a copy. In-flight writes can make in-sync replicas appear to differ.
+     */
     private static final int MAX_COMPARISONS = 5;
 
     private static final int IDLE_SECONDS = 1;
@@ -56,8 +58,8 @@ public final class StepRunner {
     /**
      * Runs a step.
      *
-     * @param mayContinue checked before a replica is deleted; false if the admin lock is lost. The preceding copy may
-     *     have taken hours, and another administrator may have deleted the other replica since
+     * @param mayContinue checked before a replica is deleted; returns false if the admin lock is lost. The preceding
+     *     copy may have taken hours, during which another administrator may have deleted the other replica
      * @param progress called with the number of bytes the target has received
      * @return a human-readable result
      * @throws StepFailedException on failure; existing replicas are kept
@@ -90,8 +92,8 @@ public final class StepRunner {
     }
 
     /**
-     * Moves a replica. It is read-only during the move, so that the new replica misses no writes. If this process
-     * crashes, both remain, and {@code volume.fix.replication} removes the read-only one.
+     * Moves a replica. The source is read-only during the move, so that the new replica misses no writes. After a crash
+     * both replicas may remain, and {@code volume.fix.replication} removes the read-only source.
      */
     private String move(
             VolumeStep.Move step, BooleanSupplier mayContinue, LongConsumer progress, Cancellation cancellation)
@@ -202,7 +204,7 @@ public final class StepRunner {
         return last;
     }
 
-    /** Applies the changes made since the copy to the new replica until both are in sync. */
+    /** Tails the source, applying the changes made since the copy until the new replica is in sync. */
     private VolumeDigest catchUp(VolumeId volume, ServerAddress source, ServerAddress target, long sinceEpochNanos)
             throws StepFailedException {
         VolumeTailReceiverRequest request = VolumeTailReceiverRequest.newBuilder()
@@ -248,7 +250,7 @@ public final class StepRunner {
         for (VolumeReplica kept : step.kept()) {
             ServerAddress other = kept.server().address();
             if (VolumeDigest.areEqual(digests.ofReplicas(volume, List.of(surplus, other)))) continue;
-            // A server that was killed may have stored a file that never reached the others.
+            // After a crash, the surplus replica may hold a file that never reached the other replicas.
             reconciler.copyMissingFiles(volume, surplus, other);
             compare(volume, surplus, other);
         }
@@ -277,7 +279,8 @@ public final class StepRunner {
     /**
      * Checks that the surplus replica is safe to delete.
      *
-     * @throws StepFailedException if it has a file that the kept replica has neither stored nor deleted
+     * @throws StepFailedException if the surplus replica has a file that the kept replica has neither stored nor
+     *     deleted
      */
     private void compare(VolumeId volume, ServerAddress surplus, ServerAddress kept) throws StepFailedException {
         ReplicaReconciler.MissingFiles missing = reconciler.missingFiles(volume, surplus, kept);

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * Fetches volume digests from volume servers. SeaweedFS servers have no digests, so their index files are read instead,
- * at 16 bytes per change since the last vacuum. Thread-safe.
+ * Fetches volume digests from volume servers. For SeaweedFS servers, which have no digests, downloads the index file
+ * (16 bytes per change since the last vacuum) and computes the digest locally. Thread-safe.
  */
 public final class VolumeDigests {
     private final RpcChannels channels;
@@ -70,8 +70,8 @@ public final class VolumeDigests {
     }
 
     /**
-     * Returns the digests of several replicas. If they otherwise match, data hashes are fetched as well, which may
-     * require a server to read the checksums of all files. SeaweedFS servers have no data hashes.
+     * Returns the digests of several replicas. If the file counts and index hashes match, also fetches the data hashes,
+     * which may require a server to read every file's checksum. SeaweedFS servers have no data hashes.
      */
     List<VolumeDigest> ofReplicas(VolumeId volume, List<ServerAddress> replicas) throws StepFailedException {
         List<VolumeDigest> found = new ArrayList<>();

@@ -12,11 +12,14 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Client for volume server RPCs. Thread-safe; every call blocks, but never past its deadline. */
+/** Client for volume server RPCs. Thread-safe. Calls block until they complete or time out. */
 public record VolumeServers(RpcChannels channels) {
     /** Deadline for simple queries. */
     public static final Duration SHORT_TIMEOUT = Duration.ofSeconds(30);
-    /** Deadline for per-file calls, of which there may be millions. The server has just responded to other calls. */
+    /**
+     * Deadline for per-file calls. These skip the liveness probe, because there may be millions of them and the server
+     * has just responded to other calls.
+     */
     static final Duration FILE_TIMEOUT = Duration.ofSeconds(20);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
@@ -26,7 +29,7 @@ public record VolumeServers(RpcChannels channels) {
     /**
      * Calls one server. Except for per-file calls, first checks that the server is responsive.
      *
-     * @param what the operation, for the error message, such as {@code copy volume 3}
+     * @param operation describes the operation for the error message, such as {@code copy volume 3}
      * @throws StepFailedException if the server rejects the call or does not respond in time
      */
     public <A> A invoke(String what, ServerAddress server, Duration timeout, Function<VolumeServerBlockingStub, A> call)

@@ -5,18 +5,18 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Multiplies eight bytes at a time using shifts and XORs on {@code long}s. The loops are kept simple so that the JIT
- * compiler vectorizes them. Each output is computed from the highest coefficient bit to the lowest: double it, then add
- * the inputs whose coefficient has that bit set. Three times faster than lookup tables for long inputs, but slower for
- * short ones.
+ * A GF(2^8) matrix kernel that processes eight bytes at a time using shifts and XORs on {@code long}s. The loops are
+ * kept simple so that the JIT compiler vectorizes them. Uses Horner's method: for each coefficient bit, from highest to
+ * lowest, doubles the accumulator and adds the inputs whose coefficient has that bit set. Three times faster than
+ * lookup tables for long inputs, but slower for short inputs.
  */
 final class BitwiseKernel implements MatrixKernel {
-    /** Sized so that a block's inputs and sum fit in the L1 cache. */
+    /** Block size in {@code long}s, chosen so that a block's inputs and accumulator fit in the L1 cache. */
     private static final int BLOCK_LONGS = 128;
 
     private static final int BLOCK_BYTES = BLOCK_LONGS * Long.BYTES;
     private static final long HIGH_BITS = 0x8080_8080_8080_8080L;
-    /** Reduces a byte that overflows when doubled. */
+    /** The field's reduction polynomial (0x1d), replicated into every byte lane. */
     private static final long POLYNOMIAL = 0x1d1d_1d1d_1d1d_1d1dL;
 
     /** For each row and bit, the columns whose coefficient has that bit set. */
@@ -54,7 +54,8 @@ final class BitwiseKernel implements MatrixKernel {
     }
 
     /**
-     * Uses a specialized loop for each input count, because an inner loop over the inputs would prevent vectorization.
+     * Doubles the accumulator and adds the given inputs. Uses a specialized loop for each input count, because an inner
+     * loop over the inputs would prevent vectorization.
      */
     private static void doubleAndAdd(long[] sum, long[][] block, int[] added) {
         int next = switch (added.length) {

@@ -35,7 +35,7 @@ final class BlockChecksums {
         return sums.all();
     }
 
-    /** Adds the next bytes. */
+    /** Feeds the next bytes of the shard into the checksums. */
     void add(byte[] source, int bytes) {
         for (int from = 0; from < bytes; ) {
             int inBlock = (int) (seen % blockBytes);

@@ -17,21 +17,21 @@ import java.util.Set;
 
 /**
  * Records the deletions in an erasure-coded volume since it was encoded, as a file of 8-byte keys next to the shards.
- * Each directory with shards has its own journal file, and a deletion in any of them applies. Thread-safe.
+ * Each directory with shards has a separate journal file; a key is deleted if it appears in any of them. Thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Shard index and journal.
  */
 final class DeletionJournal {
     private final Disk disk;
 
-    /** Guarded by {@code this}, as are all fields below. */
+    /** The deleted keys. Guarded by {@code this}, as are all fields below. */
     @GuardedBy("this")
     private final LongSet keys = new LongSet();
 
     @GuardedBy("this")
     private final Set<Path> written = new LinkedHashSet<>();
 
-    /** True if a file may be missing keys because a write failed. */
+    /** True if a failed write may have left a journal file incomplete. */
     @GuardedBy("this")
     private boolean isBehind;
 
@@ -40,9 +40,9 @@ final class DeletionJournal {
     }
 
     /**
-     * Loads the keys from existing journals and writes all keys to {@code own} from now on.
+     * Merges the keys from existing journal files, and adds {@code own} to the files that are kept up to date.
      *
-     * @param found journal files that may exist
+     * @param found journal files to load, if they exist
      */
     synchronized void join(Path own, Collection<Path> found) throws IOException {
         if (written.contains(own)) return;
@@ -89,7 +89,7 @@ final class DeletionJournal {
         return fresh.size();
     }
 
-    /** Appends the missing keys to a file. */
+    /** Appends any keys that the given journal file is missing. */
     @GuardedBy("this")
     private void complete(Path path) throws IOException {
         LongSet present = new LongSet();
@@ -113,7 +113,7 @@ final class DeletionJournal {
         if (fresh) StagedFile.syncDirectoryOf(disk, path);
     }
 
-    /** Returns the keys in a file, or none if it does not exist. */
+    /** Returns the keys in a journal file, or an empty array if the file does not exist. */
     static long[] read(Disk disk, Path path) throws IOException {
         try (DiskFile file = disk.open(path, Open.READ)) {
             ByteBuffer rows = ByteBuffer.allocate(Math.toIntExact(file.size() / Long.BYTES * Long.BYTES));

@@ -36,7 +36,7 @@ final class DiskTask {
                 try {
                     return task.get();
                 } catch (InterruptedException later) {
-                    // Keep waiting, because the task uses a buffer that the caller frees.
+                    // Wait uninterruptibly, because the task still uses a buffer that the caller would free.
                     interrupted = true;
                 } catch (ExecutionException failed) {
                     if (failed.getCause() instanceof IOException io) throw io;

@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Converts shards back to a regular volume, which is built in a temporary directory. Files deleted since encoding are
- * deleted in the usual way, with a marker in the data file, so that rebuilding the index does not resurrect them. Not
- * thread-safe.
+ * Converts shards back to a regular volume, which is built in a temporary directory. Deletions since the encoding are
+ * replayed as normal deletes, which write tombstones to the data file, so that rebuilding the index does not resurrect
+ * the files. Not thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Decoding.
  */
@@ -137,7 +137,10 @@ final class EcDecoder {
         }
     }
 
-    /** Moves the files into place. The data file goes first, because it is not mounted without an index. */
+    /**
+     * Moves the files into place. The data file is moved first, which is crash-safe because a data file without an
+     * index is never mounted.
+     */
     private void moveIntoPlace(VolumeFiles from, VolumeFiles to) throws IOException {
         VolumeInfo info = VolumeInfoFile.read(disk, to.vif()).orElse(VolumeInfo.NONE);
         // Clear the read-only flag that was set for encoding.

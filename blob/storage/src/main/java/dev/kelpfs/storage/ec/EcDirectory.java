@@ -7,8 +7,8 @@ import java.nio.file.Path;
 /**
  * A data directory as used by erasure coding.
  *
- * @param diskId its index among the server's directories
+ * @param diskId the directory's position in the server's directory list
  * @param index the directory for index files; defaults to the data directory
- * @param context the context for opening volumes in it
+ * @param context the context for opening volumes in this directory
  */
 public record EcDirectory(int diskId, Path data, Path index, DiskType diskType, VolumeContext context) {}

@@ -22,8 +22,8 @@ import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Encodes a read-only volume into shards next to its data file, which is kept. All files have temporary names until
- * every one is synced. The volume info file is written last and marks the shards as complete.
+ * Encodes a read-only volume into shards next to its data file, which is kept. Output files keep temporary names until
+ * all of them are synced. The volume info file is written last and marks the shards as complete.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Encoding a volume.
  */

@@ -1,6 +1,6 @@
 package dev.kelpfs.storage.ec;
 
-/** The files of an erasure-coded volume that every shard holder has. */
+/** The metadata files of an erasure-coded volume, which every shard holder stores. */
 public enum EcFileKind {
     INDEX,
     JOURNAL,

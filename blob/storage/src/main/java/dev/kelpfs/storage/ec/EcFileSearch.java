@@ -79,9 +79,9 @@ final class EcFileSearch {
     }
 
     /**
-     * Finds the index, preferring a non-empty one next to the shards.
+     * Finds the shard index, preferring a non-empty file next to the shards.
      *
-     * @throws IOException if there is none
+     * @throws IOException if there is no index
      */
     Path index(VolumeName name) throws IOException {
         Path empty = null;
@@ -119,8 +119,8 @@ final class EcFileSearch {
     }
 
     /**
-     * Returns the directory for a volume's new shards: the one with its existing shards, otherwise the one with the
-     * most free space.
+     * Returns the directory for a volume's new shards: the directory that already holds its shards, or else the
+     * directory with the most free space.
      */
     EcDirectory directoryForNewShards(VolumeName name) throws IOException {
         EcDirectory best = directories.getFirst();

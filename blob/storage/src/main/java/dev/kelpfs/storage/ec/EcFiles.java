@@ -49,7 +49,7 @@ public record EcFiles(VolumeName name, Path data, Path index) {
         return data.equals(index) ? List.of(ecx()) : List.of(ecx(), index.resolve(name + ".ecx"));
     }
 
-    /** Returns the possible journal paths, starting with the one that is written to. */
+    /** Returns the possible journal paths. The first path is the active journal. */
     List<Path> journals() {
         return data.equals(index) ? List.of(ecj()) : List.of(ecj(), index.resolve(name + ".ecj"));
     }

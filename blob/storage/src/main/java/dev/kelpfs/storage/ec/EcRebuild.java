@@ -13,7 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rebuilds lost shards from the remaining ones. If checksums are available, corrupt shards are excluded as inputs and
+ * Rebuilds lost shards from the surviving shards. If checksums are available, corrupt shards are excluded as inputs and
  * rebuilt too, and the results are verified before being renamed into place. Not thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Rebuilding shards.
@@ -53,7 +53,7 @@ final class EcRebuild {
      * Rebuilds shards.
      *
      * @param fromBits the readable shards
-     * @param wantedBits the shards to write
+     * @param requestedBits the shards to write
      * @param replaceable the subset of {@code fromBits} to rebuild if found corrupt
      * @return the rebuilt shards
      * @throws IOException if too few shards are intact, on a disk error, or on cancellation; nothing is written in that
@@ -86,9 +86,9 @@ final class EcRebuild {
     }
 
     /**
-     * Computes and writes the wanted shards.
+     * Computes and writes the requested shards.
      *
-     * @return the corrupt input shards; nothing is written if there are any
+     * @return a bit mask of the corrupt input shards; nothing is written if there are any
      */
     private int write(EcFiles target, int fromBits, int wantedBits) throws IOException {
         int[] from = ShardBits.numbers(fromBits);

@@ -16,7 +16,8 @@ import java.util.Optional;
 
 /**
  * Copies an erasure-coded volume's files from another server into one directory. Shards are verified against the
- * encoder's checksums before being renamed into place; deletions are merged with the local ones. Not thread-safe.
+ * encoder's checksums before being renamed into place, and deletions are merged into the local journal. Not
+ * thread-safe.
  */
 final class EcReceiver {
     private static final int MAX_SMALL_BYTES = 64 << 20;
@@ -60,7 +61,7 @@ final class EcReceiver {
         disk.syncDirectory(files.data());
     }
 
-    /** Reads the keys of deleted files. */
+    /** Fetches the source's deletion journal and returns the deleted keys. */
     long[] deletions() throws IOException {
         ByteBuffer keys = ByteBuffer.wrap(fetchSmallFile(".ecj").orElse(new byte[0]));
         long[] deleted = new long[keys.remaining() / Long.BYTES];
@@ -85,7 +86,7 @@ final class EcReceiver {
     /**
      * Copies and verifies a shard.
      *
-     * @throws IOException if the source does not have it or it arrived corrupt
+     * @throws IOException if the source does not have the shard, or the copy is corrupt
      */
     void shard(int number, ShardRatio ratio) throws IOException {
         Path path = files.shard(number);
@@ -119,7 +120,8 @@ final class EcReceiver {
     }
 
     private Optional<byte[]> fetchSmallFile(String suffix) throws IOException {
-        // Journals from several servers may be received concurrently.
+        // Include the thread id in the temp file name, because journals from several servers may be received
+        // concurrently.
         Path staged = EcFiles.staged(files.data()
                 .resolve(files.name() + suffix + "." + Thread.currentThread().threadId()));
         if (!stage(suffix, staged)) return Optional.empty();

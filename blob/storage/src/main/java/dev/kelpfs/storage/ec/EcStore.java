@@ -48,7 +48,7 @@ public final class EcStore implements AutoCloseable {
     }
 
     /**
-     * Mounts all unmounted shards in the data directories that have an index.
+     * Mounts all unmounted shards in the data directories, provided that their volume has an index.
      *
      * @return the volumes whose shards could not be mounted, with the reasons
      */
@@ -88,7 +88,7 @@ public final class EcStore implements AutoCloseable {
     /**
      * Mounts shards from their files.
      *
-     * @param shardBits the shards to mount; missing ones are ignored
+     * @param shardBits the shards to mount; shards that are not on disk are ignored
      * @return the shards that are now mounted
      * @throws IOException if there is no index, or on a disk error
      */
@@ -131,7 +131,7 @@ public final class EcStore implements AutoCloseable {
     /**
      * Checks that the files of all mounted shards still exist.
      *
-     * @return true if more have disappeared
+     * @return true if any file has disappeared since the last check
      */
     public boolean checkPresence() {
         boolean changed = false;
@@ -144,7 +144,7 @@ public final class EcStore implements AutoCloseable {
         return changed;
     }
 
-    /** Opens a volume without its shards. */
+    /** Opens a volume's index and parameters without mounting any shards. */
     private EcVolume open(VolumeName name, List<EcFileSearch.Found> found) throws IOException {
         Disk disk = environment.disk();
         EcParameters parameters = search.parameters(name);
@@ -274,7 +274,7 @@ public final class EcStore implements AutoCloseable {
      * Merges another server's deletions into a volume, unless the volume has been unmounted in the meantime. Deletions
      * from a different encoder run are ignored, because a file may have been stored again between the runs.
      *
-     * @throws IOException if they cannot be copied, or on a disk error
+     * @throws IOException if the deletion journal cannot be copied, or on a disk error
      */
     public void receiveDeletions(EcVolume volume, EcFileSource source) throws IOException {
         EcFiles files = files(volume.name(), search.directoryForNewShards(volume.name()));
@@ -303,8 +303,8 @@ public final class EcStore implements AutoCloseable {
     }
 
     /**
-     * Returns the data directory for a volume's received files: the requested one, or else the one {@link #receive}
-     * would choose.
+     * Returns the data directory for a volume's received files: the requested directory, or else the default that
+     * {@link #receive} uses.
      */
     public Path directoryFor(VolumeName name, OptionalInt diskId) throws IOException {
         return (diskId.isPresent() ? directories.get(diskId.getAsInt()) : search.directoryForNewShards(name)).data();
@@ -321,11 +321,11 @@ public final class EcStore implements AutoCloseable {
     }
 
     /**
-     * Rebuilds the shards missing on this server from the local ones, mounted or not, in the directory with the most
-     * shards.
+     * Rebuilds the shards that this server lacks from its local shards, whether or not they are mounted. The new shards
+     * are written to the directory with the most shards.
      *
      * @param ignoresChecksums whether to rebuild even if checksums do not match or the checksum file is corrupt
-     * @return the rebuilt shards, which are not mounted; none if this server has no index
+     * @return the rebuilt shards, which are not mounted; 0 if this server has no index
      * @throws IOException if this server has too few intact shards, or on a disk error; nothing is written in that case
      */
     public int rebuild(VolumeName name, boolean ignoresChecksums, BooleanSupplier cancelled) throws IOException {
@@ -368,8 +368,8 @@ public final class EcStore implements AutoCloseable {
     }
 
     /**
-     * Unmounts and deletes shards. Deleting the last shard also deletes the index, journal and checksums, and the info
-     * file unless a regular volume uses it.
+     * Unmounts and deletes shards. Deleting the last shard also deletes the index, journal and checksums. The info file
+     * is deleted too, unless a regular volume uses it.
      */
     public synchronized void remove(VolumeName name, int shardBits) throws IOException {
         unmount(name.id(), shardBits);

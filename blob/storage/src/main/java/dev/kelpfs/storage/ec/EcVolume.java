@@ -123,7 +123,7 @@ public final class EcVolume {
      * Fills the buffer from a local shard; may block.
      *
      * @return false if this server does not have the shard
-     * @throws IOException if it cannot be read
+     * @throws IOException if the shard cannot be read
      */
     public boolean readShard(int number, long offset, ByteBuffer target) throws IOException {
         ShardFile shard = acquire(number);
@@ -157,7 +157,7 @@ public final class EcVolume {
         return shard != null && shard.acquire() ? shard : null;
     }
 
-    /** Returns a mounted shard without acquiring it, for use in mount changes. */
+    /** Returns a mounted shard without incrementing its reference count. Intended for mount and unmount operations. */
     @Nullable
     ShardFile shard(int number) {
         return shards.get(number);

@@ -22,7 +22,7 @@ final class LocalShards implements ShardSource, Closeable {
     /**
      * Opens the given shards.
      *
-     * @throws IOException if one cannot be opened or their lengths differ
+     * @throws IOException if a shard cannot be opened or the shard lengths differ
      */
     static LocalShards open(Disk disk, List<EcFileSearch.Found> found) throws IOException {
         LocalShards shards = new LocalShards(found, new HashMap<>());
@@ -52,7 +52,7 @@ final class LocalShards implements ShardSource, Closeable {
         return open.values().iterator().next().bytes();
     }
 
-    /** Returns the files in the directory that holds the most shards. */
+    /** Returns the volume's file paths in the directory that holds the most shards. */
     EcFiles directoryWithMostShards() {
         List<EcFiles> directories = new ArrayList<>(
                 found.stream().map(EcFileSearch.Found::files).distinct().toList());

@@ -1,6 +1,6 @@
 package dev.kelpfs.storage.ec;
 
-/** Multiplies columns of bytes by a fixed matrix; the inner loop of all encoding and decoding. Thread-safe. */
+/** Multiplies shard data by a fixed coding matrix. This is the inner loop of all encoding and decoding. Thread-safe. */
 interface MatrixKernel {
     /**
      * Computes {@code outputs[row][i]} from all {@code inputs[column][i]}, for {@code i} from 0 to {@code bytes}.

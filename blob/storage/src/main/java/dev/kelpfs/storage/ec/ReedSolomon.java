@@ -19,7 +19,7 @@ public final class ReedSolomon {
     private final ShardRatio ratio;
     private final CodingMatrix all;
 
-    /** Cached, because building a kernel takes longer than applying it to a small file. */
+    /** Kernel cache. Building a kernel takes longer than applying it to a small file. */
     private final ConcurrentHashMap<KernelKey, MatrixKernel> kernels = new ConcurrentHashMap<>();
 
     /** Cache key: the input and output shard masks, and whether the input is long enough for the bitwise kernel. */
@@ -46,12 +46,12 @@ public final class ReedSolomon {
     }
 
     /**
-     * Computes shards from any other shards.
+     * Reconstructs shards from any sufficient subset of the shards.
      *
-     * @param fromBits bit mask of the input shards, as many as there are data shards
+     * @param fromBits bit mask of the input shards; their count must equal the number of data shards
      * @param from the input data, in shard order
-     * @param wantedBits bit mask of the shards to compute
-     * @param wanted receives the output, in shard order
+     * @param outputBits bit mask of the shards to compute
+     * @param outputs receives the computed shards, in shard order
      */
     public void compute(int fromBits, byte[][] from, int wantedBits, byte[][] wanted, int bytes) {
         if (Integer.bitCount(fromBits) != ratio.data() || from.length != ratio.data()) {

@@ -15,14 +15,14 @@ public final class ShardBits {
         return numbers;
     }
 
-    /** Returns the set of the given numbers, each from 0 to 31. */
+    /** Returns the bit mask for the given shard numbers, each from 0 to 31. */
     public static int of(Collection<Integer> numbers) {
         int bits = 0;
         for (int number : numbers) bits |= 1 << number;
         return bits;
     }
 
-    /** Returns the set of all numbers below {@code count}. */
+    /** Returns the bit mask for shards 0 to {@code count - 1}. */
     public static int first(int count) {
         return count == Integer.SIZE ? -1 : (1 << count) - 1;
     }

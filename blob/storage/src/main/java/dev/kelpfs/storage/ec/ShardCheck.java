@@ -98,9 +98,10 @@ public final class ShardCheck {
     }
 
     /**
-     * Overwrites a corrupt block and syncs it.
+     * Overwrites a corrupt block and syncs the shard file.
      *
-     * @return false, without writing, if the content fails the checksum or the shard is no longer mounted
+     * @return false if nothing was written, because the new content fails the checksum or the shard is no longer
+     *     mounted
      */
     public boolean replace(CorruptBlock block, ByteBuffer content) throws IOException {
         CRC32C crc = new CRC32C();

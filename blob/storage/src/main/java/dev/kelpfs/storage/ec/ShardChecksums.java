@@ -49,7 +49,7 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
     /**
      * Reads a checksum file.
      *
-     * @return empty if it does not exist or is for a different ratio
+     * @return empty if the file does not exist or was written for a different shard ratio
      * @throws IOException on a disk error or if the file is corrupt
      */
     public static Optional<ShardChecksums> read(Disk disk, Path path, ShardRatio ratio) throws IOException {
@@ -119,7 +119,7 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
                 message.getEncodeUuid());
     }
 
-    /** Encodes the file. */
+    /** Serializes the checksums in the {@code .ecsum} file format. */
     ByteBuffer encode() {
         EcBitrotProtection.Builder message = EcBitrotProtection.newBuilder()
                 .setAlgorithm(ChecksumAlgorithm.CHECKSUM_CRC32C)

@@ -14,7 +14,7 @@ import java.util.Map;
  * <p>Source: docs/protocol/erasure-coding.md, Encoding a volume.
  */
 final class ShardDirectories {
-    /** A disk gets no shards if its free space is below the main disk's divided by this value. */
+    /** A disk is only eligible for shards if it has at least half as much free space as the main disk. */
     private static final int MIN_SPACE_DIVISOR = 2;
 
     private final Disk disk;
@@ -30,7 +30,8 @@ final class ShardDirectories {
     /**
      * Distributes new shards evenly across the disks, taking existing shards into account.
      *
-     * @param main the directory that holds or will hold the volume's index; the others must have the same disk type
+     * @param main the directory that holds or will hold the volume's index; only directories of the same disk type are
+     *     used
      * @return a shard bit mask for each directory, in directory order
      */
     Map<EcDirectory, Integer> spread(VolumeName name, EcDirectory main, int shardBits) throws IOException {

@@ -20,7 +20,7 @@ final class ShardFile {
     private final long bytes;
     private final EcDirectory directory;
 
-    /** True if the file was unlinked, so its data will be lost when the process exits. */
+    /** True if the file was unlinked while open, so its data will be lost when the process exits. */
     private volatile boolean vanished;
 
     /** Number of in-flight reads, plus one while mounted; 0 once closed. */
@@ -71,7 +71,7 @@ final class ShardFile {
     /**
      * Checks that the file still exists.
      *
-     * @return true if this call found it missing
+     * @return true if the file has disappeared since the last check
      */
     boolean checkPresence(Disk disk) {
         if (vanished || disk.exists(path)) return false;

@@ -14,9 +14,9 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * The index of an erasure-coded volume: the live {@code .idx} rows, sorted by unsigned key. It is not loaded into
- * memory, because every shard holder has the complete index. Each page's first key is cached on first read, so that a
- * lookup reads a single 4 KiB page. Thread-safe.
+ * The index of an erasure-coded volume: the live {@code .idx} rows, sorted by unsigned key. It stays on disk, because
+ * every shard holder has a full copy and loading it everywhere would waste memory. Each page's first key is cached on
+ * first read, so that a lookup usually reads a single 4 KiB page. Thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Shard index and journal.
  */
@@ -70,7 +70,7 @@ final class ShardIndex implements Closeable {
         return path;
     }
 
-    /** Returns the number of files, including those that a merge marked as deleted. */
+    /** Returns the number of index rows, including rows marked as deleted by a journal merge. */
     long rows() {
         return rows;
     }
@@ -103,7 +103,7 @@ final class ShardIndex implements Closeable {
         int low = 0;
         int high = firstKeys.length() - 1;
         int loaded = -1;
-        // Binary search for the last page whose first key is not above the requested one.
+        // Binary search for the last page whose first key is at most the requested key.
         while (low < high) {
             int middle = (low + high + 1) >>> 1;
             long first = firstKeys.get(middle);

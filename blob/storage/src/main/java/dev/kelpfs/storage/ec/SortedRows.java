@@ -20,7 +20,8 @@ final class SortedRows {
     /**
      * Creates the iterator.
      *
-     * @param maxKeysInMemory maximum number of keys held in memory, unless many are clustered together
+     * @param maxKeysInMemory soft limit on the keys held in memory per pass; may be exceeded if keys are densely
+     *     clustered
      */
     SortedRows(PinnedFiles files, int maxKeysInMemory) {
         this.files = files;
@@ -62,7 +63,7 @@ final class SortedRows {
     /**
      * Visits the rows in one key range.
      *
-     * @param keys buffer sized for the counted keys; deletions may leave fewer
+     * @param keys buffer sized for the number of keys counted earlier; concurrent deletions may leave it partly unused
      */
     private long range(long rows, long minKey, long width, long[] keys, long number, IndexFile.Rows action)
             throws IOException {

@@ -38,7 +38,8 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
 
     /**
      * Infers the layout from the shard length when the data file's length is unknown. The result is wrong if the file
-     * ended exactly on a row of large blocks, which is indistinguishable from small ones.
+     * ended exactly at the end of a large-block row, which cannot be distinguished from a layout that ends in small
+     * blocks.
      */
     public static StripeLayout ofShards(int dataShards, long shardBytes, BlockSizes blocks) {
         return new StripeLayout(
@@ -78,8 +79,8 @@ public record StripeLayout(int dataShards, long datBytes, long largeRows, BlockS
     }
 
     /**
-     * Returns the number of bytes from a shard offset to the end of its block. Up to that point, all shards are in the
-     * same row.
+     * Returns the number of bytes from a shard offset to the end of its block. This range never crosses a stripe row
+     * boundary.
      */
     public long bytesToBlockEnd(long inShard) {
         long largeInShard = largeRows * blocks.large;

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.channels.NonWritableChannelException;
 
 /**
- * Presents an erasure-coded volume's shards as its data file, so that the code for regular volumes can read its
- * records. Reads within one local shard do not block if the data is in memory.
+ * Presents an erasure-coded volume's shards as a virtual data file, so that records can be read with the same code as
+ * for regular volumes. Reads within one local shard do not block if the data is in memory.
  */
 public final class StripedFile implements DiskFile {
     private final EcVolume volume;
@@ -79,6 +79,6 @@ public final class StripedFile implements DiskFile {
 
     @Override
     public void close() {
-        // The volume closes the shards.
+        // Nothing to close: the volume owns the shards.
     }
 }

@@ -3,15 +3,15 @@ package dev.kelpfs.storage.ec;
 import java.util.Arrays;
 
 /**
- * Multiplies using lookup tables: for each input shard and byte value, one int packs the products for four outputs.
- * Blocks are small, so that the sums stay in the L1 cache.
+ * A GF(2^8) matrix kernel based on lookup tables: for each input shard and byte value, one int packs the products for
+ * four outputs. Blocks are kept small, so that the accumulators stay in the L1 cache.
  */
 final class TableKernel implements MatrixKernel {
     private static final int OUTPUTS_PER_TABLE = Integer.BYTES;
     private static final int BLOCK_BYTES = 2048;
     private static final int BYTE_MASK = 0xff;
 
-    /** Indexed by group of four rows, then column, then byte value. */
+    /** Product tables, indexed by row group (four rows each), column and byte value. */
     private final int[][][] products;
 
     private final int rows;

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Buffers sequential reads in large windows, so that remote data takes one call per window rather than one per small
- * read. Not thread-safe.
+ * A read-ahead buffer for sequential reads, so that remote data takes one call per large window rather than one per
+ * small read. Not thread-safe.
  */
 public final class WindowedFile extends ForwardingFile {
     private static final int WINDOW_BYTES = 1 << 20;
@@ -24,7 +24,7 @@ public final class WindowedFile extends ForwardingFile {
     @Override
     public int read(ByteBuffer target, long offset) throws IOException {
         if (offset < start || offset >= start + window.limit()) {
-            // Windows are aligned to shard blocks, so that each falls within one shard.
+            // Align windows to shard blocks, so that a window never spans two shards.
             start = offset / WINDOW_BYTES * WINDOW_BYTES;
             window.clear();
             int got = 0;

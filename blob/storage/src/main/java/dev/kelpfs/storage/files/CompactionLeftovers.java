@@ -34,8 +34,7 @@ public final class CompactionLeftovers {
         boolean newIdx = disk.exists(files.compactedIdx());
         if (!committed && !newDat && !newIdx) return false;
         if (committed) {
-            // Both files were complete. One that still has its temporary name was never renamed, or the rename was
-            // lost.
+            // Both new files are complete. Redo any rename that did not happen or did not survive the crash.
             if (newDat) disk.rename(files.compactedDat(), files.dat());
             syncBoth(disk, files);
             if (newIdx) disk.rename(files.compactedIdx(), files.idx());

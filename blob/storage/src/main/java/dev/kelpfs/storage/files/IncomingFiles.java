@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * A volume's files while they are being received from another server. They are staged in a separate directory next to
- * the volumes, where they are not mounted, and replace the old files atomically in the same way as a vacuum: after a
- * crash, either the old or the new files are present. Incomplete files are removed on the next start. Not thread-safe.
+ * A volume's files while they are being received from another server. They are staged in a subdirectory, where they are
+ * never mounted, and then replace the old files atomically using the vacuum commit protocol: after a crash, either the
+ * old or the new files are present. Incomplete files are removed on the next start. Not thread-safe.
  */
 public final class IncomingFiles {
     private static final String DIRECTORY = ".kelp-incoming";
@@ -29,7 +29,7 @@ public final class IncomingFiles {
     /**
      * Creates the staging directory.
      *
-     * @param target the final location; any existing files of the volume there remain in use
+     * @param target the final location; existing files there stay in use until {@link #install}
      */
     public static IncomingFiles begin(Disk disk, VolumeFiles target) throws IOException {
         IncomingFiles files = new IncomingFiles(disk, target.located(disk));
@@ -50,14 +50,14 @@ public final class IncomingFiles {
     }
 
     /**
-     * Replaces the old files, if any, with the new ones. Both sets must be closed and the new files synced.
+     * Replaces the old files, if any, with the new files. All files must be closed, and the new files synced.
      *
-     * @throws IOException on a disk error; the next server start completes or rolls back the step
+     * @throws IOException on a disk error; the next server start completes or rolls back the installation
      */
     public void install() throws IOException {
         CompactionLeftovers.recover(disk, destination);
         if (disk.exists(staged.vif())) disk.rename(staged.vif(), destination.vif());
-        // Tombstones that belong to other data are ignored, so a crash after this point is harmless.
+        // Crash-safe: a tombstone file that does not match the data file is ignored.
         disk.delete(destination.tombstones());
         if (disk.exists(staged.tombstones())) disk.rename(staged.tombstones(), destination.tombstones());
         disk.rename(staged.dat(), destination.compactedDat());

@@ -13,7 +13,7 @@ public final class IndexRelocation {
     private IndexRelocation() {}
 
     /**
-     * Copies the file, then deletes the original. After a crash in between, both exist and the original is used.
+     * Copies the index file, then deletes the original. If a crash leaves both files, the original is used.
      *
      * @param from the volume's files with the current index location
      * @param to the same volume with the new index location

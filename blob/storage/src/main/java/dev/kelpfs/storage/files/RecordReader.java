@@ -21,9 +21,10 @@ public final class RecordReader {
     private RecordReader() {}
 
     /**
-     * Reads everything except the data, without verifying it. The body must not be empty.
+     * Reads a record's header and metadata, skipping the data and the checksum verification. The body must not be
+     * empty.
      *
-     * @throws CorruptRecordException if it is not the expected record
+     * @throws CorruptRecordException if the record at this offset is not the expected one
      */
     public static NeedleMetadata metadata(
             DiskFile file, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes)
@@ -52,7 +53,7 @@ public final class RecordReader {
     /**
      * Reads and verifies a whole record.
      *
-     * @throws CorruptRecordException if it is not the expected record or fails its checksum
+     * @throws CorruptRecordException if the record does not have the expected key and length, or fails its checksum
      */
     public static NeedleMetadata verify(
             DiskFile file, Path path, RecordVersion version, long offset, long keyBits, int bodyBytes)
@@ -84,9 +85,10 @@ public final class RecordReader {
     }
 
     /**
-     * Reads a whole record with any key.
+     * Reads a whole record without checking its key.
      *
-     * @throws CorruptRecordException if no record with this body length starts at the offset, or it fails its checksum
+     * @throws CorruptRecordException if no record with this body length starts at the offset, or the record fails its
+     *     checksum
      */
     public static RawRecord raw(DiskFile file, Path path, RecordVersion version, long offset, int bodyBytes)
             throws IOException {
@@ -112,17 +114,17 @@ public final class RecordReader {
 
     /**
      * Returns whether an index row with body length {@code inRow} may belong to a record with body length
-     * {@code inRecord}. The two can differ because a power loss can destroy a row's last byte, and opening a volume
-     * checks only the last rows. Both lengths must still give the same record size. The checksum's position depends on
-     * the length, so the checksum shows which one is correct.
+     * {@code inRecord}. A power loss can corrupt the last byte of a row, and opening a volume checks only the last few
+     * rows, so the two lengths may differ. They are compatible if they give the same padded record size. The checksum
+     * then determines which length is correct, since its position depends on the length.
      */
     public static boolean isPossibleLength(RecordVersion version, int inRow, int inRecord) {
         return inRow > 0 && inRecord > 0 && version.recordBytes(inRow) == version.recordBytes(inRecord);
     }
 
     /**
-     * Returns the body length of a record whose index row has {@code inRow}: the record's own length if that gives the
-     * same record size, otherwise {@code inRow}. Performs no verification.
+     * Returns the effective body length of a record: the length in its header if that is compatible with the index
+     * row's length {@code inRow}, otherwise {@code inRow}. Does not verify the checksum.
      *
      * @throws CorruptRecordException if the file ends inside the record
      */
@@ -145,7 +147,7 @@ public final class RecordReader {
         }
     }
 
-    /** Returns the number of bytes that precede the data. */
+    /** Returns the offset of the data within a record. */
     public static int headBytes(RecordVersion version) {
         return version == RecordVersion.V1 ? NeedleRecord.DATA_AT - Integer.BYTES : NeedleRecord.DATA_AT;
     }

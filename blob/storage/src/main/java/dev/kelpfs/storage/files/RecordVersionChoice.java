@@ -10,8 +10,8 @@ import java.nio.file.Path;
 
 /**
  * Determines the record version when the superblock and the volume info file disagree because one of them is corrupt.
- * Picks the version under which more of the first records are valid; with the wrong version, every record would be
- * unreadable.
+ * Parses the first few records with each version and picks the version that yields more valid records. The wrong
+ * version would make every record unreadable.
  */
 public final class RecordVersionChoice {
     private static final int SAMPLE_RECORDS = 16;
@@ -24,7 +24,7 @@ public final class RecordVersionChoice {
         this.path = path;
     }
 
-    /** Returns the version under which more records are valid, or the first on a tie. */
+    /** Returns the version that yields more valid records, or {@code first} on a tie. */
     public RecordVersion between(RecordVersion first, RecordVersion second, Superblock superblock) throws IOException {
         return countValidRecords(second, superblock) > countValidRecords(first, superblock) ? second : first;
     }
@@ -39,7 +39,8 @@ public final class RecordVersionChoice {
             valid++;
             at = end;
         }
-        // With only one record, its end position distinguishes version 2 from version 3.
+        // Add a point for ending exactly at EOF, which distinguishes version 2 from version 3 when there is only one
+        // record.
         return at == size ? valid + 1 : valid;
     }
 

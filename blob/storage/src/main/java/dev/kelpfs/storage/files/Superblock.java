@@ -91,7 +91,10 @@ public record Superblock(RecordVersion version, ReplicaPlacement placement, Ttl 
         return firstRecordAt(version);
     }
 
-    /** Returns the offset of the first record when the record version is overridden by another file. */
+    /**
+     * Returns the offset of the first record for the given record version, which may differ from the superblock's
+     * version.
+     */
     public long firstRecordAt(RecordVersion recordVersion) {
         return recordVersion == RecordVersion.V1 ? BYTES : BYTES + (long) extraBytes;
     }

@@ -22,7 +22,7 @@ public final class Tombstones {
     /** File name suffix. */
     public static final String SUFFIX = ".tombstones";
 
-    /** Maximum number of keys; beyond this the file is deleted. */
+    /** Maximum number of keys. A volume with more tombstones than this keeps no tombstone file. */
     public static final int MAX_KEYS = 4_000_000;
 
     /** The tombstones of a volume that has never been vacuumed. */
@@ -42,7 +42,7 @@ public final class Tombstones {
     }
 
     /**
-     * Returns whether the file was deleted before the last vacuum. If it is also in the index, it has been stored again
+     * Returns whether the key was deleted before the last vacuum. A key that is also in the index has been rewritten
      * since.
      */
     public boolean contains(long keyBits) {
@@ -67,7 +67,7 @@ public final class Tombstones {
      *
      * @param dat the volume's data file
      * @param revision the volume's compaction revision
-     * @return empty if there are none for the volume's current state, for example because other software vacuumed it
+     * @return empty if no tombstone file matches the data file, for example because other software vacuumed the volume
      */
     public static Optional<Tombstones> read(Disk disk, VolumeFiles files, DiskFile dat, int revision)
             throws IOException {
@@ -153,7 +153,10 @@ public final class Tombstones {
         return bytes;
     }
 
-    /** Returns a checksum of the last bytes written by the vacuum, which later writes do not change. */
+    /**
+     * Returns a fingerprint of the data file: the checksum of the last bytes written by the vacuum, which later appends
+     * do not change.
+     */
     private static int identity(DiskFile dat, Path path, long datBytes) throws IOException {
         ByteBuffer end = ByteBuffer.allocate((int) Math.min(IDENTITY_BYTES, datBytes));
         RecordReader.readFully(dat, path, end, datBytes - end.capacity(), datBytes - end.capacity());

@@ -31,10 +31,10 @@ public final class UnsupportedFormats {
     }
 
     /**
-     * Checks a volume that has no data file, so that files whose data is stored elsewhere are not mistaken for an empty
-     * volume.
+     * Checks the leftover files of a volume that has no data file, so that a tiered or erasure-coded volume is not
+     * mistaken for an empty one.
      *
-     * @throws VolumeRejectedException if the files indicate, or may have indicated, that the data is stored elsewhere
+     * @throws VolumeRejectedException if the data is, or may be, stored elsewhere
      */
     public static void checkLeftovers(Disk disk, VolumeFiles files) throws IOException {
         try {
@@ -76,7 +76,7 @@ public final class UnsupportedFormats {
     }
 
     /**
-     * Checks volumes whose info file does not specify the offset width.
+     * Detects the index offset width for volumes whose info file does not specify it.
      *
      * @throws VolumeRejectedException if the index was written by a large-disk build
      */

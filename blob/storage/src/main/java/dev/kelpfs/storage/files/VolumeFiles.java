@@ -58,7 +58,7 @@ public final class VolumeFiles {
         return data(".vif");
     }
 
-    /** Returns the marker for an incomplete incoming copy. */
+    /** Returns the path of the marker file that flags an incomplete incoming copy. */
     public Path note() {
         return data(".note");
     }
@@ -93,7 +93,10 @@ public final class VolumeFiles {
         return data(Tombstones.SUFFIX + ".tmp");
     }
 
-    /** Returns the file for the bytes that a repair truncated from the data file at {@code offset}. */
+    /**
+     * Returns the path of the file that preserves the tail that a repair truncated from the data file at
+     * {@code offset}.
+     */
     public Path truncatedTail(long offset) {
         return data(TORN_SUFFIX + offset);
     }
@@ -106,8 +109,8 @@ public final class VolumeFiles {
     }
 
     /**
-     * Resolves the actual index location: next to the data if an index exists there, even when another directory is
-     * configured.
+     * Resolves the actual index location. An existing index in the data directory takes precedence over the configured
+     * index directory.
      */
     public VolumeFiles located(Disk disk) {
         if (indexDirectory.equals(dataDirectory)) return this;

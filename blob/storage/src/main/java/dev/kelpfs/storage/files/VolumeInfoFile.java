@@ -26,9 +26,9 @@ import tools.jackson.core.json.JsonFactory;
  * Reads and writes volume info files, in the JSON format produced by SeaweedFS's protobuf library.
  *
  * <p>The reader accepts numbers or strings for 64-bit fields, camel and snake case, two field names from an older
- * schema, any whitespace, and missing or unknown fields. It rejects a file that has an unknown field and also lacks a
- * known one: writers always emit every field they know, so the unknown name must be a corrupted form of the missing
- * one. The writer emits all known fields in a fixed order and no others, because SeaweedFS rejects unknown fields.
+ * schema, any whitespace, and missing or unknown fields. It rejects a file that both has an unknown field and lacks a
+ * known field: writers always emit every field they know, so this indicates a corrupted field name. The writer emits
+ * exactly the known fields, in a fixed order, because SeaweedFS rejects unknown fields.
  *
  * <p>Source: docs/protocol/disk-format.md, Volume info.
  */
@@ -37,7 +37,7 @@ public final class VolumeInfoFile {
     private static final int MAX_NAMES_CHARACTERS = 200;
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** Fields that any writer aware of them always emits, regardless of value. */
+    /** The known field names. Writers always emit every field they know, even with a default value. */
     private static final Set<String> NAMES = Set.of(
             "files",
             "version",
@@ -57,8 +57,8 @@ public final class VolumeInfoFile {
             Map.entry("read_only_can_delete", "readOnlyCanDelete"), Map.entry("ec_shard_config", "ecShardConfig"));
 
     /**
-     * Cache of the last parsed file. Most volumes on a server have identical content, so a startup with thousands of
-     * volumes parses it only once, and the content of a new volume is never parsed.
+     * Single-entry cache of the last parsed file, preloaded with the content for a new volume. Most info files on a
+     * server are identical, so starting with thousands of volumes needs very little parsing.
      */
     private static volatile Parsed last = Parsed.ofNewVolume();
 
@@ -135,7 +135,7 @@ public final class VolumeInfoFile {
         if (directory != null) disk.syncDirectory(directory);
     }
 
-    /** Formats the info as JSON. Volumes with remote files are never written. */
+    /** Formats the info as JSON. Volumes with remote files are not supported. */
     public static String format(VolumeInfo info) {
         if (info.remoteFiles() > 0)
             throw new IllegalArgumentException("cannot write volume info with remote files: " + info);
@@ -196,14 +196,14 @@ public final class VolumeInfoFile {
                 case "readOnly" -> readOnly = booleanValue(in);
                 case "readOnlyCanDelete" -> canDelete = booleanValue(in);
                 case "ecShardConfig" -> coding = in.currentToken() == JsonToken.START_OBJECT ? coding(in) : null;
-                default -> {} // A newer schema may add fields.
+                default -> {} // Ignore unknown fields, which a newer schema may add.
             }
         }
 
         /**
          * Checks for a corrupt field name.
          *
-         * @throws CorruptVolumeInfoException if there is an unknown field and a known one is missing
+         * @throws CorruptVolumeInfoException if an unknown field is present and a known field is missing
          */
         void checkFieldNames(Path path) throws CorruptVolumeInfoException {
             Set<String> missing = new TreeSet<>(NAMES);

@@ -11,8 +11,8 @@ import java.util.Optional;
  */
 public record VolumeName(CollectionName collection, VolumeId id) {
     /**
-     * Parses a base name, or returns empty if it is invalid. Collection names may contain underscores, so the last one
-     * delimits the id.
+     * Parses a base name, or returns empty if it is invalid. Collection names may contain underscores, so the id starts
+     * after the last underscore.
      */
     public static Optional<VolumeName> parse(String base) {
         int underscore = base.lastIndexOf('_');

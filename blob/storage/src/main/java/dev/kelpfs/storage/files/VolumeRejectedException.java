@@ -3,8 +3,8 @@ package dev.kelpfs.storage.files;
 import java.io.IOException;
 
 /**
- * Thrown when this server will not open a set of files as a volume. The message describes the files and a remedy. Other
- * volumes are still served.
+ * Thrown when a volume's files exist but cannot safely be opened. The message describes the problem and a remedy. Other
+ * volumes are unaffected.
  */
 public final class VolumeRejectedException extends IOException {
     private static final long serialVersionUID = 1L;

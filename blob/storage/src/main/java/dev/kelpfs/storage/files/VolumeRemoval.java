@@ -14,10 +14,10 @@ public final class VolumeRemoval {
     private VolumeRemoval() {}
 
     /**
-     * Deletes all files of a regular volume, durably deleting the data file first. After a crash midway, either
-     * {@code .note} exists and the next start resumes the removal, or an index without data remains, which no server
-     * opens. Either way, a deleted volume never reappears. The volume info file is kept if shards in the same directory
-     * share it.
+     * Deletes all files of a regular volume, durably deleting the data file first. A crash midway leaves either the
+     * {@code .note} marker, so that the next start resumes the removal, or an index without data, which is never
+     * mounted. Either way, a deleted volume cannot reappear. The volume info file is kept if shards in the same
+     * directory share it.
      */
     public static void removeAll(Disk disk, VolumeFiles files) throws IOException {
         mark(disk, files);
@@ -31,7 +31,7 @@ public final class VolumeRemoval {
         }
         if (hasShards(disk, files)) {
             VolumeInfo info = VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
-            // The volume must be writable if it is later decoded from its shards.
+            // Clear the read-only flag, so that the volume is writable if it is later decoded from its shards.
             if (info.readOnly())
                 VolumeInfoFile.write(disk, files.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));
         } else {
@@ -59,14 +59,14 @@ public final class VolumeRemoval {
         try {
             disk.open(files.note(), Open.CREATE).close();
         } catch (DiskFullException full) {
-            // Ignore this, since a full disk is the usual reason for deleting volumes. After a crash, the index file
-            // must then be deleted manually.
+            // Proceed without the marker, since volumes are often deleted to free a full disk. After a crash, the index
+            // file must then be deleted manually.
             return;
         }
         disk.syncDirectory(files.dataDirectory());
     }
 
-    /** Returns the tails that repairs truncated from the data file, and temporary files left by a crash. */
+    /** Returns the volume's leftover files: data file tails saved by repairs, and temporary files left by a crash. */
     private static List<Path> leftovers(Disk disk, VolumeFiles files) throws IOException {
         List<Path> found = new ArrayList<>();
         for (Path directory : new TreeSet<>(List.of(files.dataDirectory(), files.indexDirectory()))) {

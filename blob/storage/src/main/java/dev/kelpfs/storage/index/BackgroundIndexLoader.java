@@ -6,13 +6,14 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Inserts rows into an index in order on a background thread while the caller reads more. The queue is bounded and its
- * arrays are reused. {@link #submit} and {@link #finish} must be called from a single thread.
+ * Inserts rows into an index on a background thread, in submission order, while the caller keeps reading the index
+ * file. The queue is bounded and its arrays are reused. {@link #submit} and {@link #finish} must be called from a
+ * single thread.
  */
 final class BackgroundIndexLoader {
     private static final int MAX_QUEUED = 32;
 
-    /** A queued batch of rows. An empty batch marks the end. */
+    /** A queued batch of rows. An empty batch signals the end of input. */
     private static final class Batch {
         final long[] keys;
         final long[] entries;
@@ -29,7 +30,7 @@ final class BackgroundIndexLoader {
     private final BlockingQueue<Batch> empty = new ArrayBlockingQueue<>(MAX_QUEUED);
     private final BlockingQueue<Batch> full = new ArrayBlockingQueue<>(MAX_QUEUED);
     private final Thread thread;
-    /** Written by the background thread; read by others after it has terminated. */
+    /** The loader thread's failure, if any. Only read by other threads after the loader has terminated. */
     private @Nullable Throwable failure;
 
     private BackgroundIndexLoader(NeedleIndex index, RowBatch.Observer observer, int maxRows, ThreadFactory threads) {
@@ -101,7 +102,7 @@ final class BackgroundIndexLoader {
         }
     }
 
-    /** Opening a volume cannot be cancelled, so interrupts are deferred until it finishes. */
+    /** Takes the next batch uninterruptibly, because opening a volume cannot be cancelled. */
     private static Batch next(BlockingQueue<Batch> from) {
         boolean interrupted = false;
         try {

@@ -4,16 +4,16 @@ import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
 
 /**
- * Estimates the number of keys in an index file by sampling. A presized index loads in three quarters of the time that
- * a growing one needs, whereas sizing for every row would waste memory on overwrites and deletions.
+ * Estimates the number of distinct keys in an index file by sampling, in order to presize the in-memory index.
+ * Presizing cuts the load time by a quarter, but sizing by row count would waste memory on overwrites and deletions.
  */
 public final class ExpectedKeys {
     private static final int SAMPLES = 32;
     private static final int ROWS_PER_SAMPLE = 4096;
-    /** Maximum distance, in rows, by which concurrent writers reorder their keys. */
+    /** Maximum distance, in rows, by which concurrent writes are assumed to appear out of key order. */
     private static final int MAX_REORDER_ROWS = 64;
     /**
-     * Fraction of rows assumed to be distinct keys when the key order is inconclusive. A slightly undersized index is
+     * Lower bound on the fraction of rows that are assumed to be distinct keys. A slightly undersized index is
      * harmless.
      */
     private static final double MIN_FRACTION = 0.75;
@@ -34,7 +34,8 @@ public final class ExpectedKeys {
             IndexFile.walk(idx, first, first + ROWS_PER_SAMPLE, (number, keyBits, entry) -> {
                 int at = (int) (number - first);
                 keys[at] = keyBits;
-                // Keys are assigned in ascending order, so a key that is not larger than recent ones is a repeat.
+                // Keys are assigned in ascending order, so a key that is not larger than recent keys is probably an
+                // overwrite.
                 boolean isLarger =
                         at < MAX_REORDER_ROWS || Long.compareUnsigned(keyBits, keys[at - MAX_REORDER_ROWS]) > 0;
                 if (IndexEntry.isLive(entry) && isLarger) fresh[0]++;

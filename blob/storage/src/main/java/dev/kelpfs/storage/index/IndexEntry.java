@@ -14,7 +14,7 @@ public final class IndexEntry {
     /** The body length in a deletion row. */
     public static final int DELETED_BODY_BYTES = -1;
 
-    /** The smallest offset that does not fit in a row. */
+    /** Exclusive upper bound on the offsets that an index row can represent. */
     public static final long OFFSET_LIMIT_BYTES = (1L << 32) * RecordVersion.UNIT_BYTES;
 
     private IndexEntry() {}

@@ -3,16 +3,16 @@ package dev.kelpfs.storage.index;
 import java.util.Arrays;
 
 /**
- * The entries whose scrambled keys share a short bit prefix, sorted by scrambled key. Each entry has a home slot, where
- * it would be if the keys were evenly distributed. It is stored in or after that slot, with no empty slots in between,
- * so a search starts at the home slot and stops at the key, a larger key or an empty slot. Spare slots after the last
- * home slot hold the overflow.
+ * An ordered linear-probing hash table for the entries whose scrambled keys share a short bit prefix. Entries are
+ * sorted by scrambled key. Each entry is stored at or after its home slot (its position under a uniform distribution),
+ * with no empty slots in between, so a search starts at the home slot and stops at the key, a larger key or an empty
+ * slot. Spare slots after the last home slot hold the overflow.
  */
 final class IndexSegment {
     /** Returned by {@link #put} if the segment must grow first. Never a valid entry, since its offset is 0. */
     static final long NO_SPACE = 1;
 
-    /** Heap overhead of a segment, excluding its chunk numbers. */
+    /** Heap overhead of a segment in bytes, excluding its chunk array. */
     static final int OVERHEAD_BYTES = 64;
 
     private static final int MAX_CHUNKS = 64;
@@ -20,13 +20,17 @@ final class IndexSegment {
 
     private int depth;
     private long prefix;
-    /** Replaced atomically when the segment grows, so that a reader sees either the old or the new array. */
+    /**
+     * The segment's chunk numbers. The array is replaced atomically on growth, so that a reader sees either the old or
+     * the new array.
+     */
     private int[] chunks;
 
     private int count;
 
     /**
-     * Creates an empty segment with new slots for all keys that start with the {@code depth} bits of {@code prefix}.
+     * Creates an empty segment, with newly allocated slots, for the keys whose top {@code depth} bits equal
+     * {@code prefix}.
      */
     IndexSegment(SlotStore slots, int depth, long prefix, int expectedEntries) {
         this(depth, prefix, new int[chunksFor(expectedEntries)]);
@@ -48,7 +52,7 @@ final class IndexSegment {
         return prefix;
     }
 
-    /** Returns the first scrambled key beyond this segment, or 0 for the last segment. */
+    /** Returns the exclusive upper bound of this segment's scrambled keys, or 0 for the last segment. */
     long endOrder() {
         return depth == 0 ? 0 : (prefix + 1) << (Long.SIZE - depth);
     }
@@ -68,7 +72,10 @@ final class IndexSegment {
         return IndexEntry.ABSENT;
     }
 
-    /** Sets an entry and returns the previous one, {@link IndexEntry#ABSENT} or {@link #NO_SPACE}. */
+    /**
+     * Sets an entry. Returns the previous entry, {@link IndexEntry#ABSENT} if the key is new, or {@link #NO_SPACE} if
+     * the segment is full.
+     */
     long put(SlotStore slots, long order, long entry) {
         int end = capacity();
         for (int at = home(order, depth, end); at < end; at++) {
@@ -99,7 +106,7 @@ final class IndexSegment {
         return true;
     }
 
-    /** Shifts the slots starting at {@code at} up by one into the empty slot, working backwards chunk by chunk. */
+    /** Shifts the slots from {@code at} to just before {@code empty} up by one, working backwards chunk by chunk. */
     private void shiftUp(SlotStore slots, int at, int empty) {
         int hole = empty;
         while (hole > at) {
@@ -119,8 +126,8 @@ final class IndexSegment {
     }
 
     /**
-     * Grows by an eighth, in place and off-heap, to avoid GC pressure while a large volume fills. Nothing changes if
-     * memory is exhausted.
+     * Grows the segment by an eighth, in place and off-heap, to avoid GC pressure while a large volume fills. If
+     * allocation fails, the segment is unchanged.
      */
     void grow(SlotStore slots) {
         int chunkCount = chunksNeeded(slots, depth, 0, count, chunks.length + Math.max(1, chunks.length / 8));
@@ -131,8 +138,8 @@ final class IndexSegment {
     }
 
     /**
-     * Keeps the lower half of the key range and moves the upper half to a new segment. Nothing changes if memory is
-     * exhausted.
+     * Splits the segment, moving the upper half of its key range to a new segment. If allocation fails, the segment is
+     * unchanged.
      */
     IndexSegment split(SlotStore slots) {
         int lower = lowerHalf(slots);
@@ -159,7 +166,7 @@ final class IndexSegment {
         return upper;
     }
 
-    /** Returns the number of keys whose next bit is 0. */
+    /** Returns the number of keys in the lower half of the key range, whose first bit after the prefix is 0. */
     private int lowerHalf(SlotStore slots) {
         int lower = 0;
         int end = capacity();
@@ -226,9 +233,8 @@ final class IndexSegment {
     }
 
     /**
-     * Redistributes the entries: packs them at the upper end, then moves each one, lowest first, down to its home slot
-     * or the next free slot. Fails if an entry would have to move up, since there would be no space for those after it;
-     * callers check this beforehand.
+     * Redistributes the entries: packs them at the upper end, then moves each entry, lowest first, down to its home
+     * slot or the next free slot. The caller must have checked with {@link #fit} that all entries fit.
      */
     private void spread(SlotStore slots) {
         packUp(slots);

@@ -6,17 +6,16 @@ import java.util.concurrent.locks.StampedLock;
  * A volume's in-memory index, mapping keys to {@link IndexEntry} values. Supports one writer and any number of
  * concurrent readers.
  *
- * <p>Structure: keys are scrambled by a secret bijection, and entries are sorted by scrambled key in segments that each
- * cover a key range. Within a segment, an entry is at or just after the slot where it would be if the keys were evenly
- * distributed, so a lookup reads one directory word, one segment and usually one cache line of slots. A full segment
- * grows in place by an eighth, and splits in two at about 3,500 entries. No operation moves more than one segment,
- * which bounds pauses to tens of microseconds, and only the directory, at a few words per segment, ever doubles. Slots
- * are allocated off-heap in chunks of 64, so the garbage collector does not scan them. At 16 bytes per slot and an 80
- * to 90% load factor, a needle takes about 19 bytes.
+ * <p>The structure is an extendible hash table. Keys are scrambled by a secret bijection, and entries are sorted by
+ * scrambled key in segments that each cover a key range. Within a segment, an entry is at or just after its home slot,
+ * so a lookup reads one directory entry, one segment and usually one cache line of slots. A full segment grows in place
+ * by an eighth, and splits in two at about 3,500 entries. No operation moves more than one segment, which bounds pauses
+ * to tens of microseconds. Only the directory, which takes a few words per segment, ever doubles in size. Slots are
+ * allocated off-heap in chunks of 64, so the garbage collector does not scan them. At 16 bytes per slot and an 80 to
+ * 90% load factor, a needle takes about 19 bytes.
  *
- * <p>Sorted runs would suit mostly ascending keys, but a lookup would need a binary search in every run, whereas the
- * scrambled order costs the same for any key pattern. The bijection is secret because clients choose keys and must not
- * be able to direct them all to one segment.
+ * <p>Sorted runs would suit mostly ascending keys, but would need a binary search per run, whereas hashing costs the
+ * same for any key pattern. The bijection is secret to prevent hash flooding, since clients choose the keys.
  *
  * <p>Readers use optimistic reads and never block the writer. Slots are freed only by {@link #close}, which must be
  * called after the last reader has finished.
@@ -30,7 +29,7 @@ public final class NeedleIndex implements AutoCloseable {
     private final KeyScrambler scrambler;
     private final StampedLock lock = new StampedLock();
 
-    // Written under the write lock; read under the read lock or validated afterwards.
+    // The fields below are written under the write lock, and read under the read lock or a validated optimistic read.
     private final SlotStore slots;
     private IndexSegment[] directory;
     private long count;
@@ -132,7 +131,10 @@ public final class NeedleIndex implements AutoCloseable {
         }
     }
 
-    /** Applies the rows from {@code from} (inclusive) to {@code to} (exclusive) in order, blocking readers. */
+    /**
+     * Applies the rows from {@code from} (inclusive) to {@code to} (exclusive) in order, holding the write lock
+     * throughout.
+     */
     void applyAll(long[] keys, long[] entries, int from, int to, RowBatch.Observer observer) {
         long stamp = lock.writeLock();
         try {
@@ -170,7 +172,7 @@ public final class NeedleIndex implements AutoCloseable {
         if (1 << segment.depth() == directory.length) doubleDirectory();
         IndexSegment upper = segment.split(slots);
         segments++;
-        // A segment's directory words are contiguous; point the upper half at the new segment.
+        // A segment's directory entries are contiguous; point the upper half of them at the new segment.
         int width = directory.length >>> upper.depth();
         int first = (int) upper.prefix() * width;
         for (int i = 0; i < width; i++) directory[first + i] = upper;
@@ -212,8 +214,9 @@ public final class NeedleIndex implements AutoCloseable {
     }
 
     /**
-     * Visits each key that exists throughout the call exactly once, in no particular order. Writers are blocked while a
-     * segment is copied, but not while the visitor runs. Concurrent changes may or may not be seen.
+     * Visits the keys in no particular order. Every key that exists for the whole call is visited exactly once;
+     * concurrent changes may or may not be seen. Writers are blocked while a segment is copied, but not while the
+     * visitor runs.
      */
     public void forEach(Visitor visitor) {
         long from = 0;

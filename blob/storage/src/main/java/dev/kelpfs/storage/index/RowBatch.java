@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Inserts index file rows into an index in cache-friendly batches. Keys are scattered across the index, so inserting in
- * file order misses the CPU cache on every row. This class buffers the rows for each part of the index and inserts them
- * together, preserving the order of rows with the same key. Confined to one thread, which must close it.
+ * file order causes a CPU cache miss on every row. This class buffers the rows for each partition of the index and
+ * inserts them together, preserving the order of rows with the same key. Confined to one thread, which must close it.
  */
 public final class RowBatch implements AutoCloseable {
     private static final int MAX_PARTS_BITS = 11;
@@ -17,7 +17,10 @@ public final class RowBatch implements AutoCloseable {
     private final NeedleIndex index;
     private final Observer observer;
     private final int partsBits;
-    /** Each part's rows are contiguous, starting at the part number times {@link #ROWS_PER_PART}. */
+    /**
+     * The buffered keys. Each partition's rows are contiguous, starting at the partition number times
+     * {@link #ROWS_PER_PART}.
+     */
     private final long[] keys;
 
     private final long[] entries;
@@ -39,8 +42,8 @@ public final class RowBatch implements AutoCloseable {
      * Creates a batch.
      *
      * @param expectedRows approximate row count, which determines the buffer size (at most 8 MB)
-     * @param twoThreads whether a second thread may insert rows and call the observer while this one collects them; if
-     *     no thread can be started, this thread does both
+     * @param useBackgroundThread whether to insert rows and call the observer on a background thread; falls back to the
+     *     calling thread if no thread can be started
      */
     public RowBatch(NeedleIndex index, long expectedRows, boolean twoThreads, Observer observer) {
         this(index, expectedRows, twoThreads, observer, THREADS);

@@ -37,7 +37,7 @@ public final class RowCursor {
         return true;
     }
 
-    /** Returns false before the first row and after the last. */
+    /** Returns whether the cursor is positioned on a row, rather than before the first or after the last. */
     public boolean isOnRow() {
         return number >= 0 && number < rows;
     }

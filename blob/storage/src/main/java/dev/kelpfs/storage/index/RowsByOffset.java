@@ -7,9 +7,9 @@ import java.util.Arrays;
 
 /**
  * Reads an index file's rows in ascending offset order, which is data file order. Servers write rows in this order, so
- * usually the file is simply read through. Some tools sort rows by key; in that case each pass over the file collects
- * the next smallest offsets, which avoids a sorted copy of all rows. Rows without an offset are skipped. Not
- * thread-safe.
+ * a sequential scan is usually enough. Some tools sort rows by key; such files are read in multiple passes, each
+ * collecting the next batch of smallest offsets, to avoid sorting all rows in memory. Rows without an offset are
+ * skipped. Not thread-safe.
  */
 public final class RowsByOffset {
     private static final int MAX_BATCH_ROWS = 1 << 20;
@@ -17,8 +17,8 @@ public final class RowsByOffset {
     private final DiskFile idx;
     private final long rows;
     /**
-     * Each value packs the offset (in units) in the upper half and the row number in the lower half, with the sign bit
-     * flipped so that signed comparison sorts them correctly.
+     * Sort keys for the current batch. Each packs the offset (in 8-byte units) in the upper half and the row number in
+     * the lower half, with the sign bit flipped so that a signed sort gives unsigned order.
      */
     private final long[] found;
 
@@ -34,7 +34,7 @@ public final class RowsByOffset {
     }
 
     /**
-     * Visits the first rows of the file.
+     * Visits the first {@code rows} rows of the file in offset order.
      *
      * @param rows the number of rows, all of which must exist
      */
@@ -43,7 +43,7 @@ public final class RowsByOffset {
     }
 
     /**
-     * Visits the first rows of the file with a given batch size.
+     * Visits the first {@code rows} rows of the file in offset order, using the given batch size.
      *
      * @param batchRows number of rows to sort at a time; twice as many longs are allocated if the file is unsorted
      */

@@ -21,17 +21,19 @@ final class SlotStore implements AutoCloseable {
     private static final int BLOCK_CHUNKS = 1 << BLOCK_BITS;
     private static final int GROWTH_DIVISOR = 16;
     /**
-     * Closing a shared arena briefly pauses all threads, so a small index leaves its memory to the garbage collector.
+     * Up to this many chunks, memory is left to the garbage collector, because closing a shared arena briefly pauses
+     * all threads.
      */
     private static final int SMALL_CHUNKS = 64;
 
     /** Optional caller-supplied allocator for all blocks. */
     private final @Nullable SegmentAllocator allocator;
-    /** Allocates all but the first few blocks; null until needed. */
+    /** The arena for all blocks beyond {@link #SMALL_CHUNKS}; created lazily. */
     private @Nullable Arena arena;
 
     /**
-     * A chunk number is its block number times BLOCK_CHUNKS plus its position in the block. Early blocks are shorter.
+     * The memory blocks, which start small and grow. A chunk number is its block number times BLOCK_CHUNKS plus its
+     * position in the block.
      */
     private MemorySegment[] blocks = new MemorySegment[1];
 
@@ -56,8 +58,8 @@ final class SlotStore implements AutoCloseable {
     }
 
     /**
-     * Fills an array with empty chunks, starting at the given index. Allocates nothing if there is not enough memory
-     * for all of them.
+     * Allocates empty chunks and stores their numbers in the array, starting at the given index. All-or-nothing: on
+     * failure, no chunks remain allocated.
      */
     void allocate(int[] into, int from) {
         ensureFreeListCapacity(into.length - from - 1);
@@ -75,7 +77,7 @@ final class SlotStore implements AutoCloseable {
         if (nextInBlock == chunksInBlock) {
             int more = Math.clamp(chunks / GROWTH_DIVISOR, 1, BLOCK_CHUNKS);
             if (blockCount == blocks.length) blocks = Arrays.copyOf(blocks, blockCount + 1 + blockCount / 8);
-            // If this allocation fails, no state has changed.
+            // Allocate before updating any state, so that a failure leaves the store unchanged.
             blocks[blockCount] = memory(chunks + more).allocate((long) more * CHUNK_BYTES, Long.BYTES);
             blockCount++;
             chunksInBlock = more;
@@ -99,7 +101,10 @@ final class SlotStore implements AutoCloseable {
             freed = Arrays.copyOf(freed, Math.max(8 + 2 * freedCount, freedCount + more));
     }
 
-    /** Frees a chunk. Its slots must be empty, and {@link #ensureFreeListCapacity} must have been called for it. */
+    /**
+     * Returns a chunk to the free list. Its slots must be empty, and {@link #ensureFreeListCapacity} must have been
+     * called first.
+     */
     void free(int chunk) {
         freed[freedCount++] = chunk;
     }
@@ -132,7 +137,7 @@ final class SlotStore implements AutoCloseable {
         set(toChunk, toSlot, order, entry);
     }
 
-    /** Shifts slots within a chunk up by one. The slot after them must be free. */
+    /** Shifts a range of slots within a chunk up by one. The slot after the range must be free. */
     void shiftUp(int chunk, int from, int count) {
         MemorySegment block = blocks[chunk >>> BLOCK_BITS];
         MemorySegment.copy(block, at(chunk, from), block, at(chunk, from + 1), (long) count * SLOT_BYTES);

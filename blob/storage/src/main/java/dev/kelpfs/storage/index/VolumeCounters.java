@@ -18,7 +18,7 @@ public final class VolumeCounters {
 
     private final AtomicLong hash = new AtomicLong();
 
-    /** Counts a row that stores a needle, given the key's previous entry. */
+    /** Updates the counters for an index row that stores a needle, given the key's previous entry. */
     public void put(long keyBits, int bodyBytes, long before) {
         observeKey(keyBits);
         add(puts, 1);
@@ -29,7 +29,7 @@ public final class VolumeCounters {
         updateDigest(keyBits, IndexEntry.bodyBytes(before), -1);
     }
 
-    /** Counts a deletion row, given the key's previous entry. */
+    /** Updates the counters for a deletion row, given the key's previous entry. */
     public void delete(long keyBits, long before) {
         observeKey(keyBits);
         countDeletion(IndexEntry.isLive(before) ? IndexEntry.bodyBytes(before) : 0);
@@ -52,7 +52,7 @@ public final class VolumeCounters {
         if (Long.compareUnsigned(keyBits, maxKey.getPlain()) > 0) maxKey.setRelease(keyBits);
     }
 
-    // With a single writer this need not be atomic, which matters because opening a volume counts millions of rows.
+    // There is a single writer, so avoid an atomic add: opening a volume counts millions of rows.
     private static void add(AtomicLong counter, long delta) {
         counter.setRelease(counter.getPlain() + delta);
     }

@@ -30,12 +30,12 @@ public final class NeedleChecksum {
         return (int) crc.getValue();
     }
 
-    /** Returns the transformed value that old files store for the checksum {@code plain}. */
+    /** Converts a plain CRC-32C to the legacy masked form that old files store. */
     public static int legacy(int plain) {
         return Integer.rotateRight(plain, LEGACY_ROTATION) + LEGACY_ADDEND;
     }
 
-    /** Returns whether {@code stored} matches the checksum {@code plain} in either form. */
+    /** Returns whether the stored checksum matches the computed CRC-32C, in either plain or legacy form. */
     public static boolean matches(int stored, int plain) {
         return stored == plain || stored == legacy(plain);
     }

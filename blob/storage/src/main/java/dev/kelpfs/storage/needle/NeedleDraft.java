@@ -17,7 +17,7 @@ public final class NeedleDraft {
     /** Maximum length of the name and of the MIME type; longer values are dropped. */
     public static final int MAX_TEXT_BYTES = 255;
 
-    /** Maximum length of the pairs; longer values are dropped. */
+    /** Maximum length of the pairs (custom key-value metadata), in bytes; longer values are dropped. */
     public static final int MAX_PAIRS_BYTES = 65_535;
 
     private static final byte[] EMPTY = {};
@@ -64,7 +64,7 @@ public final class NeedleDraft {
         return new Builder(key, cookie);
     }
 
-    /** Returns the maximum data size that fits in a record with any metadata. */
+    /** Returns the maximum data size per record, leaving space for the largest possible metadata. */
     public static long maxDataBytes() {
         return Integer.MAX_VALUE - 128 * 1024L;
     }
@@ -83,17 +83,17 @@ public final class NeedleDraft {
     }
 
     /**
-     * Returns whether an existing record with the same data also has this draft's metadata, making the write
-     * unnecessary.
+     * Returns whether a stored record's metadata equals this draft's. If the data is also equal, the write can be
+     * skipped.
      *
-     * @param stored the bytes between that record's data and checksum
+     * @param stored the bytes between the stored record's data and its checksum
      */
     public boolean hasMetadata(ByteBuffer stored) {
         ByteBuffer own = metadata();
         if (stored.remaining() != own.remaining()) return false;
         if (ignoresTime && has(NeedleFlags.LAST_MODIFIED)) {
-            // The flags and lengths before the timestamp are compared below, so either its position matches or the
-            // records differ anyway.
+            // Copy the stored timestamp so that it is ignored. If its position differs, the preceding flags or lengths
+            // differ too, and the comparison fails.
             int at = lastModifiedAt();
             own.put(at, stored, stored.position() + at, RecordParser.LAST_MODIFIED_BYTES);
         }
@@ -154,8 +154,8 @@ public final class NeedleDraft {
     }
 
     /**
-     * Returns this draft's body length in the given record version. Empty data has length 0, because its metadata is
-     * not stored.
+     * Returns this draft's body length in the given record version. An empty file has body length 0, because its
+     * metadata is not stored.
      */
     public int bodyBytes(RecordVersion version) {
         if (dataBytes == 0) return 0;
@@ -260,7 +260,7 @@ public final class NeedleDraft {
             return this;
         }
 
-        /** Sets the pairs as a JSON object. A value longer than 65,535 bytes is dropped. */
+        /** Sets the pairs (custom key-value metadata) as a JSON object. A value longer than 65,535 bytes is dropped. */
         public Builder pairs(byte[] json) {
             boolean fits = json.length <= MAX_PAIRS_BYTES;
             pairs = fits ? json.clone() : EMPTY;
@@ -292,15 +292,15 @@ public final class NeedleDraft {
             return this;
         }
 
-        /** Makes an overwrite adopt the stored cookie, for replicated writes that arrive without one. */
+        /** Makes an overwrite reuse the stored record's cookie, for replicated writes that arrive without a cookie. */
         public Builder adoptingStoredCookie() {
             cookieAdopted = true;
             return this;
         }
 
         /**
-         * Treats an existing record that differs only in modification time as unchanged, keeping its time. This makes
-         * retries of uploads without a timestamp idempotent.
+         * Skips the write if the existing record differs only in its modification time. This makes retries of uploads
+         * without a timestamp idempotent.
          */
         public Builder keepingStoredTime() {
             ignoresTime = true;

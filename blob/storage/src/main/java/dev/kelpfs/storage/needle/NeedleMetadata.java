@@ -94,7 +94,10 @@ public final class NeedleMetadata {
         return text(fields.mimeAt, fields.mimeBytes);
     }
 
-    /** Returns the pairs as a UTF-8 JSON object with string values, or an empty buffer if there are none. */
+    /**
+     * Returns the pairs (custom key-value metadata) as a UTF-8 JSON object with string values, or an empty buffer if
+     * there are none.
+     */
     public ByteBuffer pairs() {
         return buffer.slice(fields.pairsAt, fields.pairsBytes);
     }
@@ -113,10 +116,7 @@ public final class NeedleMetadata {
         return fields.checksum;
     }
 
-    /**
-     * Returns a copy with the checksum that the caller computed over the data, since old files store it in a legacy
-     * form.
-     */
+    /** Returns a copy with the given plain checksum, replacing a stored value that may be in the legacy form. */
     public NeedleMetadata withChecksum(int plain) {
         return new NeedleMetadata(buffer, fields.withChecksum(plain));
     }

@@ -34,10 +34,10 @@ public final class NeedleRecord {
      * Parses the record at position 0 of the buffer and verifies its header, lengths and checksum. The buffer must be
      * big-endian and hold at least the header, body and tail.
      *
-     * @param keyBits the key according to the index
-     * @param bodyBytes the body length according to the index
+     * @param keyBits the expected key, from the index
+     * @param bodyBytes the expected body length, from the index
      * @param file used only in error messages, as is {@code offset}
-     * @throws CorruptRecordException if the bytes are not this record or fail the checksum
+     * @throws CorruptRecordException if the header or lengths do not match, or the checksum fails
      */
     public static NeedleRecord parse(
             ByteBuffer buffer, RecordVersion version, long keyBits, int bodyBytes, Path file, long offset)
@@ -69,7 +69,7 @@ public final class NeedleRecord {
      *
      * @param head the first {@link #DATA_AT} bytes of the record
      * @param rest the bytes after the data, from the flags to the end of the tail
-     * @throws CorruptRecordException if the bytes are not this record
+     * @throws CorruptRecordException if the header or lengths do not match
      */
     public static NeedleMetadata parseMetadata(
             ByteBuffer head,

@@ -29,7 +29,7 @@ public final class RawRecord {
      * @param version the record version of the source volume
      * @param bodyBytes the expected body length
      * @param source the origin of the bytes; used only in error messages, as is {@code offset}
-     * @throws CorruptRecordException if the bytes are not such a record
+     * @throws CorruptRecordException if verification fails
      */
     public static RawRecord of(ByteBuffer buffer, RecordVersion version, int bodyBytes, Path source, long offset)
             throws CorruptRecordException {

@@ -12,19 +12,20 @@ public final class RecordEncoder {
     private static final int INITIAL_BUFFER_BYTES = 1024;
 
     /**
-     * The padding of a live empty file. Nothing else in the format distinguishes it from a deletion, whose padding is
-     * zero (or arbitrary bytes, as written by SeaweedFS in versions 1 and 2). Readers ignore padding.
+     * Magic value written into the padding of a live empty file, to distinguish it from a delete marker, which is
+     * otherwise identical. A marker's padding is zero (or arbitrary bytes, as written by SeaweedFS in versions 1 and
+     * 2). Readers ignore padding.
      */
     public static final int LIVE_EMPTY_MARK = 0x4b454c50;
 
     /**
-     * The cookie of the delete markers that SeaweedFS adds while committing a vacuum. Versions 1 and 2 have no
-     * timestamp to reveal a torn write, so Kelp puts this cookie on all markers in those versions, ensuring that a torn
-     * marker is never mistaken for a live empty file.
+     * The cookie that SeaweedFS uses for delete markers added during a vacuum commit. Kelp uses it for all delete
+     * markers in versions 1 and 2, which have no timestamp to reveal a torn write, so that a torn marker is never
+     * mistaken for a live empty file.
      */
     public static final Cookie MARKER_COOKIE = new Cookie(0x12345678);
 
-    /** The checksum of a marker that deletes an empty file; never verified. */
+    /** Placeholder checksum in the delete marker of an empty file; never verified. */
     private static final int DELETION_MARK = 0x676f6e65;
 
     private final RecordVersion version;
@@ -35,8 +36,8 @@ public final class RecordEncoder {
     }
 
     /**
-     * Encodes the draft as a complete record. The cookie differs from the draft's if an overwrite adopts the stored
-     * one.
+     * Encodes the draft as a complete record. {@code cookie} differs from the draft's cookie if an overwrite reuses the
+     * stored cookie.
      */
     public ByteBuffer[] encode(NeedleDraft draft, Cookie cookie, long appendEpochNanos) {
         int bodyBytes = draft.bodyBytes(version);
@@ -75,8 +76,8 @@ public final class RecordEncoder {
 
     /**
      * Encodes a delete marker: a record without a body that carries the deleted needle's checksum and cookie. A zero
-     * checksum is replaced, because a non-zero value is what distinguishes a deletion from an empty file written by
-     * SeaweedFS. Versions 1 and 2 use {@link #MARKER_COOKIE} as the cookie instead.
+     * checksum is replaced with a placeholder, because only a non-zero checksum distinguishes a marker from an empty
+     * file written by SeaweedFS. Versions 1 and 2 use {@link #MARKER_COOKIE} as the cookie instead.
      */
     public ByteBuffer encodeMarker(long keyBits, Cookie cookie, int checksum, long appendEpochNanos) {
         Cookie markerCookie = version.hasTimestamp() ? cookie : MARKER_COOKIE;

@@ -56,7 +56,8 @@ final class RecordParser {
             throw corruption("a body of " + bodyBytes + " bytes is too short to hold the data length");
         }
         int dataBytes = buffer.getInt(NeedleHeader.BYTES);
-        // No writer stores a body without data, but zeros left by a power loss look like one with a valid checksum.
+        // Reject a zero data length. No writer produces one, but zeros left by a power loss would otherwise pass the
+        // checksum.
         if (dataBytes <= 0 || dataBytes > bodyBytes - Integer.BYTES) {
             throw corruption("data length " + Integer.toUnsignedString(dataBytes) + " does not fit in a body of "
                     + bodyBytes + " bytes");

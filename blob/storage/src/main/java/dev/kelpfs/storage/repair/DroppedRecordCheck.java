@@ -26,13 +26,16 @@ import org.jspecify.annotations.Nullable;
  * Live rows are not checked, because copying their records verifies them. Not thread-safe.
  */
 public final class DroppedRecordCheck implements AutoCloseable {
-    /** Maximum number of rows that may mismatch their records before the index is considered unusable for a vacuum. */
+    /**
+     * Maximum number of mismatches between index rows and records; with more, the index is considered unusable for a
+     * vacuum.
+     */
     private static final int MAX_MISMATCHES = 10_000;
 
     private static final int PAGE_BYTES = 4096;
-    /** The largest record offset that a row can represent. Delete markers may be located beyond it. */
+    /** The largest record offset that an index row can represent. Delete markers may be stored at higher offsets. */
     private static final long LAST_OFFSET = IndexEntry.OFFSET_LIMIT_BYTES - RecordVersion.UNIT_BYTES;
-    /** Sentinel entry for a key that has a row after its record. */
+    /** Sentinel entry for a key whose unindexed record is superseded by a later index row. */
     private static final long SUPERSEDED = IndexEntry.of(LAST_OFFSET, Integer.MIN_VALUE);
 
     private final DiskFile dat;
@@ -48,12 +51,13 @@ public final class DroppedRecordCheck implements AutoCloseable {
     private long coveredEnd;
 
     /**
-     * The last state of each key according to the unaccounted bytes: a live entry, or a deleted entry with the marker's
-     * offset.
+     * The latest state of each key found in the unindexed regions of the data file: a live entry, or a deleted entry
+     * with the offset of the delete marker.
      */
     private @Nullable NeedleIndex found;
     /**
-     * Body lengths of the mismatched rows in the current gap, by offset. They distinguish empty files from deletions.
+     * Body lengths of the mismatched index rows in the current gap, keyed by offset. Used to distinguish empty files
+     * from deletions.
      */
     private final Map<Long, Integer> rowBodyBytes = new HashMap<>();
 
@@ -111,7 +115,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
         coverBytes(IndexEntry.offset(entry), version.recordBytes(IndexEntry.bodyBytes(entry)));
     }
 
-    /** Adds any other row. Its offset must not be 0. */
+    /** Adds an index row that does not belong to a live needle. The row's offset must not be 0. */
     public void addDead(long keyBits, long entry) throws IOException {
         long offset = IndexEntry.offset(entry);
         int bodyBytes = IndexEntry.bodyBytes(entry);
@@ -124,7 +128,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
             coverBytes(offset, version.recordBytes(header.bodyBytes()));
             return;
         }
-        // Marker offsets wrap around to 0 beyond the largest offset that a row can represent.
+        // An index row has a limited offset range, so the offsets of delete markers beyond that limit wrap around to 0.
         NeedleHeader beyondLimit = deletion ? header(offset + IndexEntry.OFFSET_LIMIT_BYTES) : null;
         if (beyondLimit != null && beyondLimit.key().bits() == keyBits && beyondLimit.bodyBytes() == 0) return;
         if (header != null && mismatchCount < MAX_MISMATCHES && isKeyCorrupt(keyBits, entry, header)) {
@@ -144,8 +148,8 @@ public final class DroppedRecordCheck implements AutoCloseable {
     }
 
     /**
-     * Returns whether other records of the two keys show that the row is correct and the key in the record header is
-     * corrupt.
+     * Returns whether the record header's key is corrupt and the index row is correct, judging by other records with
+     * either key.
      */
     private boolean isKeyCorrupt(long keyBits, long entry, NeedleHeader header) throws IOException {
         KeyMismatch mismatch = IndexCheck.mismatch(keyBits, entry, header);
@@ -196,7 +200,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
         long now = index.find(keyBits);
         long offset = IndexEntry.offset(record);
         String key = Long.toHexString(keyBits);
-        // A deleted entry keeps the offset of its last content.
+        // The index entry of a deleted needle keeps the offset of the needle's last data record.
         boolean later = now != IndexEntry.ABSENT && IndexEntry.offset(now) >= offset;
         if (IndexEntry.isLive(record)) {
             if (later) return;
@@ -256,8 +260,8 @@ public final class DroppedRecordCheck implements AutoCloseable {
             case DELETION_OR_EMPTY -> {
                 Integer bodyInRow = rowBodyBytes.get(record.offset());
                 if (bodyInRow != null) found.put(record.keyBits(), bodyInRow == 0 ? IndexEntry.of(offset, 0) : marker);
-                // A record without a row was never acknowledged. If it is a deletion, the needle it deleted need not be
-                // kept.
+                // A record without an index row was never acknowledged. It may be a deletion, so the key's earlier
+                // record can be dropped.
                 else if (IndexEntry.isLive(found.find(record.keyBits()))) found.put(record.keyBits(), SUPERSEDED);
             }
         }

@@ -6,15 +6,16 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import java.nio.ByteBuffer;
 
 /**
- * Classifies a record without a body, which is either an empty file or a deletion. Only the index row is authoritative;
- * this is what the record itself suggests. It has no checksum, and a crash may have torn it and left zeros.
+ * Classifies a record without a body, which is either an empty file or a deletion. The classification uses only the
+ * record and is a hint; the index row is authoritative. Such a record has no checksum, and a crash may have left it
+ * partly zeroed.
  */
 public enum EmptyRecord {
     /** Explicitly marked as a live empty file. */
     LIVE_EMPTY,
     /** A deletion, identified by the deleted needle's checksum or by its cookie. */
     DELETION,
-    /** Ambiguous, because SeaweedFS does not distinguish the two. */
+    /** Either an empty file or a deletion; SeaweedFS writes the same record for both. */
     EITHER,
     /** A torn write that was never acknowledged. */
     TORN;

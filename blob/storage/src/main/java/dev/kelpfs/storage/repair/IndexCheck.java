@@ -41,8 +41,8 @@ public final class IndexCheck {
     }
 
     /**
-     * Returns an entry that makes a record with this body length unreadable, by specifying a length that gives a
-     * different record size. See {@link RecordReader#isPossibleLength}.
+     * Returns an index entry that makes reads of the record fail, by specifying a body length that implies the wrong
+     * record size. See {@link RecordReader#isPossibleLength}.
      */
     static long unreadable(long offset, int bodyBytes) {
         boolean tiny = bodyBytes >= 0 && bodyBytes <= RecordVersion.UNIT_BYTES;
@@ -70,7 +70,7 @@ public final class IndexCheck {
         while (start.hasRemaining()) {
             if (dat.read(start, offset + start.position()) < 0) break;
         }
-        // A row past the end of the data cannot be checked. Such references are tracked separately.
+        // Skip rows that point past the end of the data file; they are tracked separately.
         if (start.position() < NeedleHeader.BYTES + version.tailBytes()) return;
         NeedleHeader header = NeedleHeader.decode(start, 0);
         int bodyBytes = IndexEntry.bodyBytes(entry);
@@ -86,8 +86,8 @@ public final class IndexCheck {
         }
     }
 
-    // A row that lost the last byte of its length is still contiguous if both lengths give the same record size. The
-    // checksum's position depends on the length, so the record itself shows which one is correct.
+    // A row whose length field lost its last byte still looks contiguous if the padded record size is unchanged. The
+    // checksum's position depends on the length, so verifying the record shows which length is correct.
     private boolean isValidWithOtherLength(long keyBits, int bodyBytes, NeedleHeader header, long offset)
             throws IOException {
         if (bodyBytes < 0 || header.key().bits() != keyBits || header.bodyBytes() <= 0) return false;
@@ -99,8 +99,8 @@ public final class IndexCheck {
         }
     }
 
-    // A torn deletion row looks like the row of an empty file. So does a row whose length was torn off, but then the
-    // record does not end where the next one starts.
+    // A partially written deletion row looks like the row of an empty file. So does a row that lost its length field,
+    // but in that case the record does not end where the next record starts.
     private boolean mayBeLive(boolean contiguous) {
         return switch (EmptyRecord.of(start.flip(), version)) {
             case LIVE_EMPTY -> true;
@@ -137,7 +137,7 @@ public final class IndexCheck {
         if (conflict.isEmpty()) conflict = Optional.of(problem);
     }
 
-    /** Resolves the cases that {@link #compare} left open. Call once, at the end. */
+    /** Resolves the key mismatches collected by {@link #compare}. Call once, after all comparisons. */
     void decide(DiskFile idx) throws IOException {
         if (indexCorrupt) return;
         KeyMismatch.loadOtherRecords(mismatches, idx);
@@ -156,7 +156,7 @@ public final class IndexCheck {
             case HEADER, EITHER -> {
                 if (needed) index.put(each.rowKey, each.unreadable());
                 if (isLast(each)) index.put(each.headerKey, each.headerEntry);
-                // Rebuilding the index restores the correct row, and nothing else needs repair.
+                // The record is intact, so rebuilding the index is enough to restore the correct row.
                 if (!each.wasUndecided() && (verdict == KeyMismatch.Verdict.HEADER || !needed)) indexCorrupt = true;
             }
             case NEITHER -> {
@@ -173,7 +173,7 @@ public final class IndexCheck {
             index.put(each.headerKey, each.unreadable());
     }
 
-    /** Returns whether the row is the last one for its key. */
+    /** Returns whether the mismatched row is the latest index row for its key. */
     private boolean isDecisive(KeyMismatch each) {
         long now = index.find(each.rowKey);
         return IndexEntry.isLive(each.rowEntry) == IndexEntry.isLive(now)

@@ -49,12 +49,12 @@ public final class IndexFix {
      * The findings of a rebuild.
      *
      * @param rows number of rows in the new index file
-     * @param liveNeedles number of live needles in it
+     * @param liveNeedles number of live needles in the new index file
      * @param deadRecords number of overwritten or deleted records in the data file
      * @param guesses number of bodiless records that were assumed to be deletions for lack of an old index, although
      *     they might be live empty files
      * @param corruptions number of regions inside the data file without a valid record
-     * @param messages human-readable descriptions of the first few
+     * @param messages human-readable descriptions of the first few corrupt regions
      * @param tornBytes trailing bytes that do not form a complete record, as after a crash; the next server start
      *     truncates them and saves them to a file
      */
@@ -76,7 +76,7 @@ public final class IndexFix {
         /** The new index file is durably in place. */
         record Rebuilt(Findings findings) implements Result {}
 
-        /** The data file is corrupt and the options do not allow that. The old index file is still in place. */
+        /** The data file is corrupt and {@code allowCorruption} is not set. The old index file is still in place. */
         record Corrupt(Findings findings) implements Result {}
     }
 
@@ -154,7 +154,7 @@ public final class IndexFix {
         return IndexEntry.isLive(entry) && index.find(keyBits) == entry;
     }
 
-    /** Rewrites rows in place at the start of the file being read, never overtaking the reader. */
+    /** Compacts index rows in place. The write position never overtakes the read position. */
     private static final class Rows {
         private final DiskFile idx;
         private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_ROWS * IndexRow.BYTES);

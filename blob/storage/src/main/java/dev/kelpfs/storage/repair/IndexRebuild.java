@@ -84,7 +84,8 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
             throws IOException {
         Path staged = files.stagedIdx();
         disk.delete(staged);
-        // A power loss can leave a new volume's index empty. In that case no deletion was ever acknowledged.
+        // A power loss can leave a new volume's index empty. Such an index is still valid: no deletion was ever
+        // acknowledged.
         boolean known = disk.exists(files.idx());
         try (DiskFile out = disk.open(staged, Open.CREATE_NEW);
                 IndexRebuild rebuild = new IndexRebuild(out, version, dat.size(), !known, observer)) {
@@ -103,7 +104,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
         }
     }
 
-    // An incomplete index is useless, and a full disk needs the space.
+    // Delete the incomplete index: it is useless, and the disk may be full.
     private static void deleteAfter(Throwable failed, Disk disk, Path staged) {
         try {
             disk.delete(staged);
@@ -172,8 +173,8 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
                         }));
     }
 
-    // A record after the last row was never acknowledged. An earlier one has lost its row and may be a deletion or an
-    // empty file; either way, the key's previous content must not reappear.
+    // A record after the last indexed one was never acknowledged, so ignore it. An earlier record has lost its index
+    // row and may be a deletion or an empty file; either way, the key's previous content must not reappear.
     private void unknown(RecordWalk.Found found) throws IOException {
         if (found.offset() > lastKnownOffset) return;
         row(found.keyBits(), IndexCheck.unreadable(found.offset(), found.bodyBytes()));
@@ -181,7 +182,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
                 + found.offset() + " has lost its index row and could be an empty file or a deletion");
     }
 
-    // Keep the record's row so that reads fail. Without it, older content for the key would reappear.
+    // Index the corrupt record so that reads fail. Otherwise, older content for the key would reappear.
     @Override
     public void corrupt(RecordWalk.Found found) throws IOException {
         boolean tornTail = found.end(version) >= datBytes && found.offset() > lastKnownOffset;

@@ -16,13 +16,13 @@ import java.util.concurrent.Semaphore;
  * Also collects the data needed by the checks that run when a volume is opened.
  */
 public final class IndexReplay {
-    /** Loading is CPU-bound, so more concurrent loads than CPUs would only use more memory. */
+    /** Upper bound on concurrent index loads. Loading is CPU-bound, so more loads than CPUs would only waste memory. */
     private static final int MAX_LOADERS = 16;
 
     private static final Semaphore LOADERS =
             new Semaphore(Math.min(MAX_LOADERS, Runtime.getRuntime().availableProcessors()));
 
-    /** Loads of at least this many rows use a second CPU if one is idle. */
+    /** Minimum number of rows for which an index load uses a second thread, if a CPU is idle. */
     private static final int PARALLEL_LOAD_ROWS = 100_000;
 
     private static final int RECENT_ROWS = 128;
@@ -33,7 +33,7 @@ public final class IndexReplay {
     private final RecordVersion version;
     private final long datBytes;
 
-    /** Key and entry of the row whose record ends last; 0 if no row has a record. */
+    /** Key and entry of the row whose record has the highest end offset; 0 if no row points to a record. */
     private long lastKey;
 
     private long lastEntry;
@@ -55,7 +55,7 @@ public final class IndexReplay {
 
     private long rows;
 
-    /** Number of markerless deletions before the first row that has a record. */
+    /** Number of deletion rows without a delete marker that precede the first row that points to a record. */
     private long leadingDeletions;
 
     private long firstOffset = Long.MAX_VALUE;
@@ -70,7 +70,7 @@ public final class IndexReplay {
     private long previousEnd;
     private boolean previousContinues = true;
 
-    /** The most recent rows, and the most recent suspicious rows. */
+    /** Samples to verify against the data file: the most recent rows and the most recent suspicious rows. */
     private final RowSamples recent = new RowSamples(RECENT_ROWS);
 
     private final RowSamples suspects = new RowSamples(MAX_SUSPECTS);
@@ -101,7 +101,10 @@ public final class IndexReplay {
         sample(datBytes);
     }
 
-    /** Waits for one permit. For large loads, also takes a second one if it is free and no other load is waiting. */
+    /**
+     * Acquires one permit, blocking if necessary. A large load also takes a second permit if one is free and no other
+     * load is waiting.
+     */
     static int acquirePermits(Semaphore free, long rows) {
         free.acquireUninterruptibly();
         return rows > PARALLEL_LOAD_ROWS && !free.hasQueuedThreads() && free.tryAcquire() ? 2 : 1;
@@ -115,7 +118,7 @@ public final class IndexReplay {
         }
     }
 
-    /** Collects check data for a row, in file order. Returns false if the row is invalid. */
+    /** Updates the consistency check state with the next row, in file order. Returns false if the row is invalid. */
     private boolean track(long keyBits, long entry) {
         long offset = IndexEntry.offset(entry);
         int bodyBytes = IndexEntry.bodyBytes(entry);
@@ -156,7 +159,7 @@ public final class IndexReplay {
     }
 
     /**
-     * Returns whether this is a delete marker beyond the largest offset that a row can represent, where offsets wrap
+     * Returns whether the row describes a delete marker whose offset exceeded the index's offset limit and wrapped
      * around to 0.
      */
     private boolean isWrapped(long offset, int bodyBytes) {
@@ -193,8 +196,8 @@ public final class IndexReplay {
     }
 
     /**
-     * Returns whether the file starts with deletion rows that have no record while the first record has no row. This
-     * results from an old SeaweedFS bug that wrote such rows over those of the first records.
+     * Returns whether the index starts with deletion rows that point to no record, while the first record in the data
+     * file is not indexed. An old SeaweedFS bug overwrote the first index rows with such deletion rows.
      */
     public boolean lacksFirstRecords(long firstRecordAt) {
         return leadingDeletions > 0 && firstOffset > firstRecordAt && firstRecordAt < datBytes;
@@ -235,14 +238,14 @@ public final class IndexReplay {
     }
 
     /**
-     * Returns the entry of the stored file whose record starts last, even if it was overwritten or deleted, or 0 if
-     * there is none.
+     * Returns the entry of the file record with the highest offset, even if the file was overwritten or deleted, or 0
+     * if there is none.
      */
     public long lastFileEntry() {
         return lastFileEntry;
     }
 
-    /** Returns the start offset of the record that ends last. */
+    /** Returns the start offset of the last indexed record. */
     public long lastOffset() {
         return lastOffset;
     }

@@ -49,7 +49,7 @@ final class KeyEvidence {
         NeedleHeader ownHeader = header(offset);
         if (ownHeader == null) return Match.UNKNOWN;
         if (!deletion) return match(ownHeader.cookie().equals(content.cookie()));
-        // Some markers are written without reading the deleted record, with an arbitrary cookie.
+        // Some delete markers are written without reading the deleted record, so their cookie is arbitrary.
         int checksum = start.getInt(NeedleHeader.BYTES);
         if (checksum == 0) return Match.YES;
         if (content.bodyBytes() == 0) return match(RecordEncoder.mayDeleteEmpty(checksum));
@@ -60,7 +60,8 @@ final class KeyEvidence {
         return yes ? Match.YES : Match.NO;
     }
 
-    // A vacuum converts the checksums of copied records to the plain form, but not those of markers.
+    // A vacuum converts the checksums of copied records to the plain form, but leaves the checksums in delete markers
+    // unchanged.
     private boolean deletes(int checksum, long contentOffset, int bodyBytes) throws IOException {
         start.clear().limit(Integer.BYTES);
         if (!isFilled(contentOffset + NeedleHeader.BYTES + bodyBytes)) return false;
@@ -97,7 +98,7 @@ final class KeyEvidence {
         return version.recordBytes(IndexEntry.bodyBytes(entry));
     }
 
-    /** Returns whether two rows have the same record size and agree on being a deletion. */
+    /** Returns whether two index entries have the same record size and are either both deletions or both not. */
     boolean isSimilar(long entry, long other) {
         boolean deletion = IndexEntry.bodyBytes(entry) == IndexEntry.DELETED_BODY_BYTES;
         return deletion == (IndexEntry.bodyBytes(other) == IndexEntry.DELETED_BODY_BYTES)

@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A record whose header and index row have different keys, meaning that one of them is corrupt. Other records of the
- * two keys usually show which. Not thread-safe.
+ * A record whose header and index row have different keys, so one of the two keys is corrupt. Other records with these
+ * keys usually show which is correct. Not thread-safe.
  */
 final class KeyMismatch {
-    /** Maximum number of mismatches examined individually; with more, the index may belong to different data. */
+    /**
+     * Maximum number of mismatches examined individually. A higher count suggests that the index belongs to a different
+     * data file.
+     */
     static final int MAX_EXAMINED = 64;
 
-    /** Keys assigned to a client in one batch are adjacent and share a cookie. */
+    /** Number of low key bits that may vary within an assign batch. Keys in a batch are adjacent and share a cookie. */
     private static final int BATCH_BITS = 16;
 
     /** The decision on which key is correct. */
@@ -28,9 +31,12 @@ final class KeyMismatch {
         ROW,
         /** The header's key is correct: the record is valid, and the row must be replaced. */
         HEADER,
-        /** Undetermined, and the header's key has no other content that it could be confused with. */
+        /**
+         * The correct key is unknown, but the header's key has no other record, so a read cannot return the wrong
+         * content.
+         */
         EITHER,
-        /** Undetermined, and a read of either key could return another file's content. */
+        /** The correct key is unknown, and a read of either key could return another file's content. */
         NEITHER
     }
 
@@ -38,7 +44,7 @@ final class KeyMismatch {
     final long rowEntry;
     /** The key in the header, or 0 if the header is lost. */
     final long headerKey;
-    /** The entry that a row derived from the header would have. */
+    /** The index entry derived from the record header. */
     final long headerEntry;
     /** The row's position in an index built from the headers. */
     final long position;
@@ -69,7 +75,10 @@ final class KeyMismatch {
         return IndexCheck.unreadable(offset(), Math.max(0, IndexEntry.bodyBytes(headerEntry)));
     }
 
-    /** Returns whether an earlier index rebuild wrote this row because it could not decide. */
+    /**
+     * Returns whether an earlier index rebuild marked this row unreadable because it could not determine the correct
+     * key.
+     */
     boolean wasUndecided() {
         return rowEntry == unreadable();
     }
@@ -117,7 +126,10 @@ final class KeyMismatch {
         }
     }
 
-    /** Prefers the last live record before this one, or else the first one after it. */
+    /**
+     * Chooses the better record to compare against: the last live record before the mismatch, or else the first live
+     * record after it.
+     */
     private long nearerRecord(long known, long entry) {
         long offset = IndexEntry.offset(entry);
         if (!IndexEntry.isLive(entry) || (isDeletion() && offset > offset())) return known;
@@ -135,7 +147,7 @@ final class KeyMismatch {
         if (header == Match.NO) return Verdict.ROW;
         Match row = evidence.compare(offset(), isDeletion(), rowKey, otherRowKeyEntry);
         if (row == Match.NO) return Verdict.HEADER;
-        // A deletion must have something to delete.
+        // A deletion requires an earlier record with the same key, so the evidence is always decisive for deletions.
         boolean decisive = isDeletion() || (rowKey ^ headerKey) >>> BATCH_BITS != 0;
         if (decisive && row != header) return row == Match.YES ? Verdict.ROW : Verdict.HEADER;
         if (isDeletion() && row == Match.UNKNOWN) return Verdict.ROW;

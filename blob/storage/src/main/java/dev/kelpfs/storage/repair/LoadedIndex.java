@@ -12,7 +12,7 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
 import java.util.random.RandomGenerator;
 
-/** An index file and its in-memory contents, before they become part of a file generation. */
+/** An open index file and its in-memory index, not yet attached to a volume's file generation. */
 public record LoadedIndex(DiskFile file, NeedleIndex index, VolumeCounters counters, IndexReplay replay) {
     public static LoadedIndex load(
             Disk disk,
@@ -26,7 +26,7 @@ public record LoadedIndex(DiskFile file, NeedleIndex index, VolumeCounters count
         try {
             long bytes = file.size();
             long torn = bytes % IndexRow.BYTES;
-            // If the torn row's record is complete, the row is restored from the data file.
+            // Drop a partially written last row. If its record is complete, the row is restored from the data file.
             if (writable && torn != 0) file.truncate(bytes - torn);
             return load(random, file, bytes / IndexRow.BYTES, version, datBytes);
         } catch (IOException | RuntimeException | Error failed) {

@@ -28,7 +28,7 @@ final class PreviousIndex {
     private final List<KeyMismatch> mismatches = new ArrayList<>();
     private final RowCursor cursor;
 
-    /** What the old rows indicate about the current offset. */
+    /** The data file offset being compared, and the comparison state for that offset. */
     private long offset;
 
     private @Nullable KeyMismatch mismatch;
@@ -51,7 +51,7 @@ final class PreviousIndex {
         this.cursor = new RowCursor(newIndex);
     }
 
-    /** Corrects the new rows where the old ones are right, and reports unreadable records. */
+    /** Corrects the new index wherever the old index is right, and reports unreadable records. */
     void correct(DiskFile old, RebuildReport report) throws IOException {
         cursor.next();
         RowsByOffset.walk(old, old.size() / IndexRow.BYTES, (_, keyBits, entry) -> compare(keyBits, entry));
@@ -72,7 +72,7 @@ final class PreviousIndex {
         if (mismatches.size() > KeyMismatch.MAX_EXAMINED || keyBits == 0) return;
         if (IndexEntry.offset(entry) != offset) finishOffset();
         offset = IndexEntry.offset(entry);
-        // Rows without an offset are at the end.
+        // Rows without an offset are at the end of the new index.
         while (hasOffset() && IndexEntry.offset(cursor.entry()) < offset) cursor.next();
         if (!hasOffset() || IndexEntry.offset(cursor.entry()) != offset) {
             if (isLost(entry)) mismatches.add(new KeyMismatch(keyBits, entry, 0, entry, cursor.number()));
@@ -115,13 +115,14 @@ final class PreviousIndex {
             }
             case ROW -> {
                 boolean empty = IndexEntry.bodyBytes(each.rowEntry) == 0;
-                // The scan for the next record skips bodiless records.
+                // When searching for the next valid record, the scan skips bodiless records, so this one may be intact.
                 boolean whole = each.headerKey == 0 && empty && evidence.isLiveEmpty(each.offset(), each.rowKey);
-                // Other empty records cannot be verified, and a torn row looks like the row of an empty file.
+                // An unmarked empty record cannot be verified, and a partially written row looks like the row of an
+                // empty file.
                 boolean unverified = each.headerKey == 0 && empty && !whole;
                 if (each.headerKey == 0) insert(each.position, report);
                 write(each.position, each.rowKey, unverified ? each.unreadable() : each.headerEntry);
-                // The row is enough to restore a deletion.
+                // A deletion can be restored from the index row alone.
                 needed &= !each.isDeletion() && !whole;
             }
             case EITHER -> {}

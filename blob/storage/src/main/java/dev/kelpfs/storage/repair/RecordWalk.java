@@ -40,8 +40,8 @@ final class RecordWalk {
      * Creates a scan.
      *
      * @param end the end of the range, usually the file length
-     * @param indexed true for offsets at which an index row has a bodiless record, or for all offsets if no index
-     *     remains
+     * @param indexed tests whether an index row points to a bodiless record at an offset; always true if there is no
+     *     index
      */
     RecordWalk(DiskFile file, Path path, RecordVersion version, long end, LongPredicate indexed) {
         this.indexed = indexed;
@@ -59,7 +59,10 @@ final class RecordWalk {
         LIVE_EMPTY,
         /** A bodiless record with a deleted needle's checksum or the marker cookie. */
         DELETION,
-        /** An ambiguous bodiless record: SeaweedFS does not mark them, and a torn write may have lost the mark. */
+        /**
+         * Either a deletion or an empty file: SeaweedFS does not mark empty files, and a torn write may have lost
+         * Kelp's mark.
+         */
         DELETION_OR_EMPTY
     }
 
@@ -75,11 +78,12 @@ final class RecordWalk {
         void record(Found found) throws IOException;
 
         /**
-         * Called for a header whose record fails verification. It extends to the next record or the end of the range.
+         * Called for a record that has a header but fails verification. The record extends to the next record or the
+         * end of the range.
          */
         void corrupt(Found found) throws IOException;
 
-        /** Called for bytes that form no record; {@code to} may be the end of the range. */
+        /** Called for a region that contains no record; {@code to} may be the end of the range. */
         void gap(long from, long to) throws IOException;
     }
 
@@ -112,7 +116,8 @@ final class RecordWalk {
         if (gapFrom >= 0) visitor.gap(gapFrom, end);
     }
 
-    // Inside a gap, two invalid records must not confirm each other, so the next record must have a checksum too.
+    // Inside a gap, random bytes could pass for a corrupt record, so require the following record to have a valid
+    // checksum.
     private @Nullable Found corruptRecordAt(long at, boolean inGap) throws IOException {
         if (end - at < NeedleHeader.BYTES) return null;
         headerBuffer.clear().limit(NeedleHeader.BYTES);
@@ -168,8 +173,9 @@ final class RecordWalk {
         return new Found(at, keyBits, 0, kind, nanos);
     }
 
-    // Versions 1 and 2 have no timestamp, and SeaweedFS pads them with arbitrary bytes, so the remains of a torn write
-    // can look like one of its records. Such remains, however, are not directly followed by another record.
+    // Versions 1 and 2 have no timestamp, and SeaweedFS pads their records with arbitrary bytes, so the remains of a
+    // torn write can look like a bodiless record. Unlike a real record, such remains are not directly followed by
+    // another record.
     private boolean isBodiless(long at, Kind kind) throws IOException {
         if (hasOwnMark(kind)) return true;
         return indexed.test(at) && (kind == Kind.DELETION || isFollowed(at + version.recordBytes(0)));

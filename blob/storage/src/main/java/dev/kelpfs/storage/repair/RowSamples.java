@@ -2,12 +2,12 @@ package dev.kelpfs.storage.repair;
 
 import java.util.Arrays;
 
-/** A ring buffer of the most recent rows of some kind, kept for later checking. */
+/** A ring buffer that keeps the most recently added index rows for later verification. */
 final class RowSamples {
     private static final int LONGS_PER_ROW = 3;
     private static final int INITIAL_CAPACITY = 8;
 
-    /** Grows to full capacity only on demand, which most volumes never need. */
+    /** Backing array, grown on demand because most volumes never need the full capacity. */
     private long[] ring;
 
     private final int mask;

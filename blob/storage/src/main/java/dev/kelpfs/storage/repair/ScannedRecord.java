@@ -64,7 +64,7 @@ public final class ScannedRecord {
     }
 
     /**
-     * Reads everything except the data, without verifying the checksum.
+     * Reads the record's metadata without verifying the checksum.
      *
      * @throws CorruptRecordException if the record does not match its index row
      */
@@ -74,7 +74,7 @@ public final class ScannedRecord {
     }
 
     /**
-     * Reads the whole record, verifies its checksum and returns everything except the data.
+     * Reads the whole record, verifies its checksum and returns its metadata.
      *
      * @throws CorruptRecordException if the record does not match its index row or fails its checksum
      */

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs what a crash left after the last indexed record. Complete records get index rows, and any bytes after them
- * are truncated and saved to a separate file. Indexed records are never modified.
+ * Recovers the tail of a data file after a crash. Complete records after the last indexed record are added to the
+ * index, and any remaining bytes are truncated and saved to a separate file. Indexed records are never modified.
  */
 public final class TailRepair implements RecordWalk.Visitor {
     private static final Logger LOG = LoggerFactory.getLogger(TailRepair.class);
@@ -31,8 +31,8 @@ public final class TailRepair implements RecordWalk.Visitor {
     private final DiskFile idx;
     private final RecordVersion version;
     /**
-     * Buffer of rows to write. A killed server leaves only a few, but a restored backup can lack rows for many millions
-     * of records.
+     * Write buffer for index rows. Only a few rows are missing after a crash, but a restored backup can lack many
+     * millions.
      */
     private final ByteBuffer chunk = ByteBuffer.allocate(CHUNK_ROWS * IndexRow.BYTES);
 
@@ -88,7 +88,8 @@ public final class TailRepair implements RecordWalk.Visitor {
 
     @Override
     public void record(RecordWalk.Found found) throws IOException {
-        // Whichever it is, it was never acknowledged. Treating it as a deletion could remove earlier content.
+        // Skip ambiguous records: they were never acknowledged, and treating one as a deletion could remove earlier
+        // content.
         if (found.kind() == RecordWalk.Kind.DELETION_OR_EMPTY) return;
         if (!chunk.hasRemaining()) writeRows();
         IndexRow.encode(
@@ -145,7 +146,7 @@ public final class TailRepair implements RecordWalk.Visitor {
         savedTo = kept;
     }
 
-    // Keep the files from earlier repairs at the same offset, up to a limit.
+    // Avoid overwriting the tails saved by earlier repairs at the same offset, up to a limit.
     private Path unusedName(long from) throws IOException {
         Path name = files.truncatedTail(from);
         for (int i = 1; i < MAX_KEPT_PER_OFFSET && disk.exists(name); i++) {

@@ -4,6 +4,6 @@ package dev.kelpfs.storage.scrub;
 public enum ScrubDepth {
     /** The index file, and the lengths of both files. */
     INDEX,
-    /** Additionally, every indexed record and the bytes between records. */
+    /** Everything in {@link #INDEX}, plus every indexed record and the bytes between records. */
     RECORDS
 }

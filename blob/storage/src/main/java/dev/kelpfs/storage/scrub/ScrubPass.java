@@ -85,7 +85,7 @@ final class ScrubPass {
         checkpoint.check();
         long offset = IndexEntry.offset(entry);
         int bodyBytes = IndexEntry.bodyBytes(entry);
-        // Deletion offsets wrap around to 0 beyond the largest offset that a row can represent.
+        // An index row has a limited offset range, so the offsets of deletions beyond that limit wrap around to 0.
         boolean mayHaveWrapped = bodyBytes == IndexEntry.DELETED_BODY_BYTES
                 && offset + IndexEntry.OFFSET_LIMIT_BYTES < files.expected().dat();
         if (mayHaveWrapped) return;

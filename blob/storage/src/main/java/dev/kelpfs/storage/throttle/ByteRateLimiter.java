@@ -3,8 +3,8 @@ package dev.kelpfs.storage.throttle;
 import dev.kelpfs.core.Ticker;
 
 /**
- * Limits throughput in bytes per second. Each byte has a due time, and callers that are ahead of schedule sleep. Unused
- * time accrues as burst credit of at most a tenth of a second. Not thread-safe.
+ * Limits throughput in bytes per second by making callers sleep when they exceed the rate. Idle time accrues up to 100
+ * ms of burst credit. Not thread-safe.
  */
 public final class ByteRateLimiter {
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
@@ -36,13 +36,13 @@ public final class ByteRateLimiter {
         void check() throws WorkCancelledException;
     }
 
-    /** Accounts for these bytes and sleeps until all bytes so far are due. */
+    /** Charges the bytes against the rate limit, sleeping as long as needed to stay within it. */
     public void acquire(long bytes) throws WorkCancelledException {
         if (bytesPerSecond == 0) return;
         long now = ticker.nanos();
         if (dueNanos - now < -MAX_BURST_NANOS) dueNanos = now - MAX_BURST_NANOS;
         dueNanos += (long) ((double) bytes / bytesPerSecond * NANOS_PER_SECOND);
-        // Very short sleeps have too much overhead.
+        // Skip very short sleeps, whose overhead is too high.
         if (dueNanos - now < MAX_BURST_NANOS / 10) return;
         try {
             for (long remaining = dueNanos - now; remaining > 0; remaining = dueNanos - ticker.nanos()) {

@@ -7,7 +7,7 @@ public sealed interface CleanupResult {
 
     /**
      * The files are in use: another caller is waiting for the vacuum, a commit is in progress, or a commit was
-     * interrupted after writing its marker and will be completed on the next start.
+     * interrupted after writing its marker and will be completed on the next server start.
      */
     record Committing(String detail) implements CleanupResult {}
 }

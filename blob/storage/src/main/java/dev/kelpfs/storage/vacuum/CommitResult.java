@@ -5,7 +5,7 @@ public sealed interface CommitResult {
     /**
      * The volume has durably switched to the new files.
      *
-     * @param wasReadOnly whether the volume was read-only before, and therefore still is
+     * @param wasReadOnly whether the volume was read-only before the commit; the commit preserves this state
      * @param datBytes length of the data file
      * @param revision the compaction revision, modulo 65,536
      */
@@ -17,7 +17,7 @@ public sealed interface CommitResult {
     /** The volume is still being compacted, or another call is committing it. */
     record StillRunning() implements CommitResult {}
 
-    /** The volume has failed since the compaction. The compacted files are kept until cleanup. */
+    /** The volume entered a failed state after the compaction. The compacted files are kept until cleanup. */
     record Rejected(String reason) implements CommitResult {}
 
     /** New writes arrived faster than they could be copied. The compacted files are kept for a retry. */

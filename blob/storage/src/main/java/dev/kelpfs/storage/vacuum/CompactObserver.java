@@ -11,8 +11,8 @@ public interface CompactObserver {
     void processed(long sourceBytes);
 
     /**
-     * Called when an unreadable live record is dropped, or when the index is trusted for a key although the data file
-     * conflicts with it. Both happen only if the options allow it.
+     * Called when an unreadable live record is dropped, or when a conflict between the index and the data file is
+     * resolved in favor of the index. Both happen only if {@code dropUnreadable} is set.
      *
      * @param detail the file, the offset and the problem
      */

@@ -3,14 +3,14 @@ package dev.kelpfs.storage.vacuum;
 /**
  * Compaction options.
  *
- * @param preallocateBytes minimum space to preallocate for the new data file; 0 for only what it needs
- * @param bytesPerSecond the read rate limit, averaged over a second; 0 for none
+ * @param preallocateBytes minimum space to preallocate for the new data file; 0 to preallocate only the required size
+ * @param bytesPerSecond the read rate limit, averaged over a second; 0 for unlimited
  * @param dropUnreadable whether to drop unreadable and unindexed live records instead of failing, even in a volume
  *     known to be corrupt; those records are lost
  * @param evenIfMarked whether to compact a volume that was marked read-only
  */
 public record CompactOptions(long preallocateBytes, long bytesPerSecond, boolean dropUnreadable, boolean evenIfMarked) {
-    /** No preallocation, no rate limit, no dropped records and no read-only volumes. */
+    /** Default options: no preallocation or rate limit; unreadable records and read-only volumes are rejected. */
     public static final CompactOptions DEFAULT = new CompactOptions(0, 0, false, false);
 
     public CompactOptions {

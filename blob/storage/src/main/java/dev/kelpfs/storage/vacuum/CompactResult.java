@@ -25,8 +25,8 @@ public sealed interface CompactResult {
     record NoSpace(String detail) implements CompactResult {}
 
     /**
-     * A live record is unreadable, or an unindexed record is not dead. It is left in place, to be repaired from another
-     * replica or by an index rebuild.
+     * A live record is unreadable, or an unindexed record may still be live. The record is left in place, to be
+     * repaired from another replica or by an index rebuild.
      *
      * @param keyBits the record's key
      * @param detail the file, the offset, the problem and a remedy

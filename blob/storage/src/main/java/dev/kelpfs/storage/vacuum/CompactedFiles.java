@@ -116,7 +116,7 @@ final class CompactedFiles {
         index.put(keyBits, entry);
     }
 
-    /** Ends the current record, which is the delete marker for a needle that is live in these files. */
+    /** Ends the current record, which is a delete marker for a needle that was already copied. */
     void endDeletion(long keyBits) throws IOException {
         endRecord(keyBits, IndexEntry.of(recordStart, IndexEntry.DELETED_BODY_BYTES));
         index.delete(keyBits);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /** One vacuum of one volume, from compaction through commit or cleanup. Thread-safe. */
 final class Compaction implements RewriteOwner {
-    /** Maximum number of bytes copied while writes are blocked. */
+    /** Maximum number of bytes that the final catch-up round copies while writes are blocked. */
     static final long LAST_ROUND_BYTES = 1 << 20;
 
     private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
@@ -45,7 +45,7 @@ final class Compaction implements RewriteOwner {
     @GuardedBy("this")
     private Phase phase = Phase.COMPACTING;
 
-    /** May be set by any thread; never reset. */
+    /** Cancellation flag. May be set by any thread and is never cleared. */
     private volatile boolean stopRequested;
 
     /** Confined to the thread that set the current phase. */
@@ -71,7 +71,7 @@ final class Compaction implements RewriteOwner {
 
         @Nullable
         RemovedKeys removed;
-        /** True if the new files must not be deleted under any circumstances. */
+        /** True if the new files must be kept when the compaction ends. */
         boolean keepFiles;
 
         Work(VolumeRewrite rewrite) {
@@ -113,8 +113,8 @@ final class Compaction implements RewriteOwner {
         RecordSource source = new RecordSource(rewrite.dat(), rewrite.files().dat(), rewrite.version(), start.datEnd());
         RecordCopier copier = new RecordCopier(source, newFiles);
         ByteRateLimiter rate = rate();
-        // A corrupt volume accepts no writes. Treat its rows that point past the end of the data as live too, so that
-        // their loss is reported.
+        // A corrupt volume accepts no writes, so rows that point past the end of the data are not new appends. Treat
+        // them as live, so that their loss is reported.
         long liveEnd = rewrite.volume().readOnly().has(ReadOnlyCause.CORRUPT) ? Long.MAX_VALUE : start.datEnd();
         RemovedKeys removed = RemovedKeys.begin(rewrite);
         current.removed = removed;
@@ -139,7 +139,8 @@ final class Compaction implements RewriteOwner {
     }
 
     /**
-     * Checks for enough free space. Only live data counts, so that deleting files and vacuuming can free a full disk.
+     * Checks that the disk has space for the compacted files. Only live data is counted, so that a nearly full disk can
+     * be reclaimed by deleting files and vacuuming.
      */
     private Optional<String> checkFreeSpace(VolumeRewrite rewrite, LiveRecords.Sum live) throws IOException {
         DiskSpace space = rewrite.disk().space(rewrite.files().dataDirectory());
@@ -250,9 +251,9 @@ final class Compaction implements RewriteOwner {
     }
 
     /**
-     * Deletes files that will not be committed, waiting for any thread that is working on them. A compaction whose
-     * caller is still waiting continues, because the files belong to that caller, which may be another master or this
-     * server reacting to a full disk.
+     * Stops the compaction and deletes its uncommitted files, waiting for any thread that is using them. A compaction
+     * whose caller is still waiting is left running, because that caller owns the files; it may be another master, or
+     * this server reacting to a full disk.
      */
     CleanupResult cleanUp() {
         Phase now;
@@ -268,7 +269,7 @@ final class Compaction implements RewriteOwner {
         return new CleanupResult.Clean();
     }
 
-    /** Deletes files left by an earlier compaction. Call once, instead of compacting. */
+    /** Deletes files left by an earlier compaction. Call at most once, in place of {@link #compact}. */
     CleanupResult removeOldFiles(VolumeRewrite rewrite) {
         Work current = new Work(rewrite);
         current.keepFiles = rewrite.disk().exists(rewrite.files().compactionCommit());
@@ -279,7 +280,7 @@ final class Compaction implements RewriteOwner {
                 : new CleanupResult.Clean();
     }
 
-    /** Ends the compaction if it is awaiting its commit. Returns false if it is still working. */
+    /** Ends the compaction if it is awaiting its commit. Returns false if it is still running. */
     boolean endIfReady() {
         return endIfReady(false) || hasEnded();
     }

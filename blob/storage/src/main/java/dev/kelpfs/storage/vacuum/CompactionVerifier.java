@@ -11,7 +11,10 @@ import dev.kelpfs.storage.throttle.ByteRateLimiter;
 import dev.kelpfs.storage.volume.VolumeRewrite;
 import java.io.IOException;
 
-/** Reads the new files back before they are used, verifying every row and record and that none is missing. */
+/**
+ * Verifies compacted files before they are used, by reading back every index row and record and checking that no live
+ * needle is missing.
+ */
 final class CompactionVerifier {
     private final VolumeRewrite rewrite;
     private final CompactedFiles copy;

@@ -35,8 +35,8 @@ final class FileSwap {
     }
 
     /**
-     * Deletes the leftovers of an earlier vacuum. Any remaining marker belongs to a vacuum whose renames all completed,
-     * because a partially swapped volume cannot be vacuumed until the next start.
+     * Deletes the files left by an earlier vacuum. A leftover commit marker is safe to delete: its renames must have
+     * completed, because a partially swapped volume cannot be vacuumed until the server restarts.
      */
     void removeLeftovers() throws IOException {
         if (disk.exists(files.compactionCommit())) {
@@ -47,13 +47,13 @@ final class FileSwap {
         removeNewFiles();
     }
 
-    /** Deletes the new files, which must not have a commit marker. */
+    /** Deletes the compacted files. The commit marker must not exist. */
     void removeNewFiles() throws IOException {
         disk.delete(files.compactedDat());
         disk.delete(files.compactedIdx());
     }
 
-    /** Syncs both directories. */
+    /** Syncs the data directory and the index directory. */
     void syncDirectories() throws IOException {
         disk.syncDirectory(files.dataDirectory());
         if (!files.indexDirectory().equals(files.dataDirectory())) disk.syncDirectory(files.indexDirectory());

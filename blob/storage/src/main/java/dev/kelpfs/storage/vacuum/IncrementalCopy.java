@@ -9,10 +9,9 @@ import dev.kelpfs.storage.volume.VolumeRewrite.Ends;
 import java.io.IOException;
 
 /**
- * Copies the writes and deletions made since the vacuum began to the new files, following the old index file row by
- * row. Each row is compared with the current index; if they differ, a later row for the same key exists and this one is
- * skipped. Concurrent writes are therefore harmless, as is any overlap with the initial copy. Not thread-safe. After an
- * exception the new files are unusable.
+ * Copies the writes and deletions made since the vacuum began to the new files, by tailing the old index file. A row
+ * that differs from the in-memory index has been superseded and is skipped. Concurrent writes are therefore harmless,
+ * as is any overlap with the initial copy. Not thread-safe. After an exception the new files are unusable.
  */
 final class IncrementalCopy {
     private final VolumeRewrite rewrite;
@@ -57,7 +56,7 @@ final class IncrementalCopy {
         source.limit(to.datEnd());
         IndexFile.walk(
                 rewrite.idx(), done.idxEnd() / IndexRow.BYTES, to.idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> {
-                    rewrite.readListener(() -> copyRow(keyBits, entry));
+                    rewrite.guarded(() -> copyRow(keyBits, entry));
                     rate.acquire(rewrite.version().recordBytes(IndexEntry.bodyBytes(entry)));
                 });
         done = to;

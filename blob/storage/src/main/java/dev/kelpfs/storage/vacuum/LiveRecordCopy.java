@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The first phase of a vacuum: copies everything that was live at the start and verifies that everything it skips is
- * dead. Copying in data file order keeps the record timestamps ascending, with the latest one last. Records overwritten
- * or deleted concurrently may or may not be copied; the later rounds correct that. Not thread-safe.
+ * The first phase of a vacuum: copies all records that were live at the start and verifies that all skipped records are
+ * dead. Copying in data file order keeps the record timestamps ascending. Records overwritten or deleted concurrently
+ * may or may not be copied; the catch-up rounds reconcile them. Not thread-safe.
  */
 final class LiveRecordCopy {
     private static final Logger LOG = LoggerFactory.getLogger(LiveRecordCopy.class);
@@ -74,24 +74,24 @@ final class LiveRecordCopy {
         try (DroppedRecordCheck audit = rewrite.checkDroppedRecords(start, rate::acquire)) {
             RowsByOffset.walk(rewrite.idx(), rows, (_, keyBits, entry) -> {
                 checkpoint.check();
-                // One check is enough: if the row stops being live afterwards, a later row for its key makes the record
-                // dead.
+                // No need to recheck: if the needle is overwritten or deleted after this point, a later index row
+                // supersedes the record.
                 if (rewrite.index().find(keyBits) == entry && LiveRecords.isLiveBefore(entry, liveEnd)) {
-                    rewrite.readListener(() -> {
+                    rewrite.guarded(() -> {
                         if (LiveRecords.isLiveBefore(entry, start.datEnd())) audit.addLive(entry);
                         return true;
                     });
                     if (!LiveRecords.isCopied(target, keyBits, entry, rewrite.version()))
                         copy(keyBits, entry, rate, observer);
                 } else {
-                    rewrite.readListener(() -> {
+                    rewrite.guarded(() -> {
                         audit.addDead(keyBits, entry);
                         return true;
                     });
                 }
             });
             copyWithoutRow(rate, observer, checkpoint);
-            rewrite.readListener(() -> {
+            rewrite.guarded(() -> {
                 audit.finish(rewrite.idx(), rows, (keyBits, detail) -> skip(keyBits, detail, observer));
                 return true;
             });
@@ -99,8 +99,8 @@ final class LiveRecordCopy {
         observer.processed(processed);
     }
 
-    // The index may have an entry with no matching row, because the row conflicted with its record when the volume was
-    // opened or has been corrupted since.
+    // The in-memory index may have an entry with no matching row in the index file, if the row conflicted with its
+    // record when the volume was opened or has been corrupted since.
     private void copyWithoutRow(ByteRateLimiter rate, CompactObserver observer, ByteRateLimiter.Checkpoint checkpoint)
             throws IOException {
         if (LiveRecords.missing(rewrite.index(), target, liveEnd, rewrite.version()) <= skipped()) return;
@@ -110,7 +110,7 @@ final class LiveRecordCopy {
             if (LiveRecords.isLiveBefore(entry, liveEnd) && !copied && !droppedKeys.contains(keyBits))
                 keys.add(keyBits);
         });
-        // The pass over the index recounts the expired records.
+        // Reset the count, because the loop below visits the expired records again.
         expired = 0;
         for (long keyBits : keys) {
             checkpoint.check();
@@ -122,7 +122,7 @@ final class LiveRecordCopy {
     private void copy(long keyBits, long entry, ByteRateLimiter rate, CompactObserver observer) throws IOException {
         try {
             boolean wasCopied =
-                    rewrite.readListener(() -> copier.copy(keyBits, entry, record -> !expiry.isExpired(record)));
+                    rewrite.guarded(() -> copier.copy(keyBits, entry, record -> !expiry.isExpired(record)));
             if (wasCopied) {
                 copied++;
             } else {

@@ -6,8 +6,8 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.volume.RewrittenIndex;
 
 /**
- * Counts the records that a vacuum must copy. The index may change concurrently; records that die during the count may
- * or may not be included.
+ * Counts the records that a vacuum must copy. The index may change concurrently; records that are deleted or
+ * overwritten during the count may or may not be included.
  */
 final class LiveRecords {
     private LiveRecords() {}
@@ -41,7 +41,8 @@ final class LiveRecords {
     }
 
     /**
-     * Returns whether the copy has a record of the same size for the key. Copying may have corrected its body length.
+     * Returns whether the new index has a record of the same size for the key. Body lengths are not compared, because
+     * copying may have corrected them.
      */
     static boolean isCopied(RewrittenIndex copy, long keyBits, long entry, RecordVersion version) {
         long copied = copy.find(keyBits);

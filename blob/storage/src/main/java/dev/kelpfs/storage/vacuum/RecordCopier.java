@@ -39,11 +39,12 @@ final class RecordCopier {
     }
 
     /**
-     * Copies a live needle's record. If the row and the record have different body lengths but the same record size,
-     * the record's length is used provided its checksum is valid, as on reads, and the new row gets that length.
+     * Copies a live needle's record. If the index row and the record have different body lengths but the same record
+     * size, the record's length is used provided its checksum is valid, as on the read path, and the new row gets that
+     * length.
      *
-     * @return false if the filter excluded it
-     * @throws UnreadableRecordException if it is corrupt, in which case the new file is unchanged
+     * @return false if the filter excluded the record
+     * @throws UnreadableRecordException if the record is corrupt, in which case the new file is unchanged
      */
     boolean copy(long keyBits, long entry, Filter filter) throws IOException {
         int bodyBytes = IndexEntry.bodyBytes(entry);
@@ -140,7 +141,8 @@ final class RecordCopier {
             checksum = marker.checksum();
             nanos = marker.appendEpochNanos();
         } catch (CorruptRecordException none) {
-            // Volumes with data in a remote tier have no markers, and a row cannot address a marker beyond 32 GiB.
+            // Use the defaults. Volumes in a remote tier have no delete markers, and an index row cannot address a
+            // marker beyond 32 GiB.
         }
         target.write(encoder.encodeMarker(keyBits, cookie, checksum, nanos));
         target.endDeletion(keyBits);

@@ -26,7 +26,7 @@ final class RemovedKeys {
         this.startEpochNanos = rewrite.nowEpochNanos();
     }
 
-    /** Starts with the keys from earlier vacuums. */
+    /** Creates a collector seeded with the tombstones from earlier vacuums. */
     static RemovedKeys begin(VolumeRewrite rewrite) throws IOException {
         Optional<Tombstones> earlier = Tombstones.read(
                 rewrite.disk(),

@@ -42,7 +42,7 @@ public final class Vacuum {
     private final Sleeper sleeper;
 
     /**
-     * Creates the vacuum.
+     * Creates the vacuum service.
      *
      * @param sleeper used to enforce the rate limit
      */
@@ -89,7 +89,7 @@ public final class Vacuum {
         return readOnlyReason(volume, MARKED);
     }
 
-    /** Returns why the volume's files must no longer be modified, if applicable. */
+    /** Returns the failure that prevents modifying the volume's files, if any. */
     static Optional<String> failureReason(Volume volume, CompactOptions options) {
         return readOnlyReason(volume, options.dropUnreadable() ? BROKEN_EXCEPT_CORRUPT : BROKEN);
     }
@@ -111,10 +111,10 @@ public final class Vacuum {
 
     /**
      * Copies the writes made since the compaction and replaces the old files with the new ones. Appends and deletions
-     * are blocked only for the last MiB and a few syncs. Reads are never blocked; those in flight finish on the old
-     * files.
+     * are blocked only while the last MiB is copied and the files are synced. Reads are never blocked; in-flight reads
+     * finish on the old files.
      *
-     * @throws IOException on a disk error. The volume is then either unchanged or read-only until the next start
+     * @throws IOException on a disk error. The volume is then either unchanged or read-only until the next server start
      *     recovers it; no acknowledged data is lost either way
      */
     public CommitResult commit(Volume volume) throws IOException {
@@ -124,8 +124,8 @@ public final class Vacuum {
     }
 
     /**
-     * Ends a vacuum that is awaiting its commit, but keeps the synced files under their temporary names for inspection.
-     * The volume continues with the old files; its next vacuum or the next start deletes the new ones.
+     * Ends a vacuum that is awaiting its commit, but keeps the compacted files under their temporary names for
+     * inspection. The volume keeps using the old files; the next vacuum or server start deletes the compacted files.
      *
      * @return false if there are no compacted files awaiting a commit
      */
@@ -133,9 +133,7 @@ public final class Vacuum {
         return volume.rewriter().orElse(null) instanceof Compaction compaction && compaction.leave();
     }
 
-    /**
-     * Deletes files that will not be committed. A running compaction continues unless its observer has cancelled it.
-     */
+    /** Deletes uncommitted vacuum files. A running compaction continues unless its observer has cancelled it. */
     public CleanupResult cleanup(Volume volume) {
         for (int i = 0; i < MAX_CLAIM_ATTEMPTS; i++) {
             Compaction compaction = new Compaction(CompactOptions.DEFAULT, _ -> {}, ticker, sleeper);

@@ -7,8 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Appends to a volume's two files and tracks their end offsets. An append writes the record and then its index row. If
- * either write fails, the bytes it wrote are truncated; nothing else is ever truncated. Used only under the write lock.
+ * Appends to a volume's data and index files and tracks their end offsets. An append writes the record and then its
+ * index row. If either write fails, the partially written bytes are truncated; nothing else is ever truncated. Callers
+ * must hold the write lock.
  */
 final class AppendLog {
     final FileGeneration generation;

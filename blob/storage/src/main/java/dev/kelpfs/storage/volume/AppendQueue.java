@@ -67,7 +67,7 @@ final class AppendQueue {
         }
     }
 
-    /** Returns whether tasks are waiting, in which case new ones should queue behind them. */
+    /** Returns whether the queue is being drained, in which case new appends should be queued to preserve order. */
     boolean isBusy() {
         return draining;
     }

@@ -20,7 +20,7 @@ public sealed interface AppendResult {
     /** The volume is read-only. The reason is human-readable. */
     record ReadOnly(String reason) implements AppendResult {}
 
-    /** The volume has reached the largest offset that an index row can represent. */
+    /** The volume has reached the maximum size that its index can address. */
     record VolumeFull(String detail) implements AppendResult {}
 
     /** The disk is full; nothing was stored. */

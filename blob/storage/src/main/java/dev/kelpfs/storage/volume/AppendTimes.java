@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
 
 /**
  * Finds the first index row whose record was appended after a given time, using a binary search over the record
- * timestamps. This requires the rows to be in timestamp order. A SeaweedFS vacuum sorts them by key instead, so the
- * start of the ordered suffix is determined once by reading every record, and earlier rows are searched linearly.
+ * timestamps. This requires the rows to be in timestamp order, but a SeaweedFS vacuum sorts them by key. A one-time
+ * scan of all records therefore finds where the time-ordered suffix starts, and earlier rows are searched linearly.
  *
  * <p>Source: docs/protocol/disk-format.md, Searching by append time.
  */
@@ -37,16 +37,17 @@ final class AppendTimes {
     }
 
     /**
-     * Returns an upper bound on the append times of all records in an opened volume. This is the last record's
-     * timestamp or, if SeaweedFS has sorted the records by key, at most the file's modification time.
+     * Returns an upper bound on the append times of all records in a newly opened volume. This is the last record's
+     * timestamp or, if SeaweedFS may have sorted the records by key, the later of that timestamp and the file's
+     * modification time.
      *
-     * @param lastEpochNanos the timestamp of the record that ends last
+     * @param lastEpochNanos the timestamp of the last record in the data file
      * @param modifiedEpochSeconds when the data file was last written
      */
     static long latest(FileGeneration generation, long lastEpochNanos, long modifiedEpochSeconds) {
         boolean overflows = modifiedEpochSeconds >= Long.MAX_VALUE / EpochNanos.PER_SECOND - 1;
         if (generation.revision == 0 || overflows) return lastEpochNanos;
-        // Round up to the end of that second.
+        // The modification time has one-second resolution, so round it up.
         return Math.max(lastEpochNanos, (modifiedEpochSeconds + 1) * EpochNanos.PER_SECOND - 1);
     }
 
@@ -75,8 +76,8 @@ final class AppendTimes {
     }
 
     /**
-     * Returns the smallest record offset among the rows starting at {@code first}, or {@code none} if they have no
-     * records.
+     * Returns the smallest record offset among the rows starting at {@code first}, or {@code defaultOffset} if they
+     * have no records.
      */
     long startOf(long first, long none) throws IOException {
         Order known = generation.order();

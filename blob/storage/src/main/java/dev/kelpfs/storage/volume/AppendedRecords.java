@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The range of a volume's data file from a given record to the end of the file at one point in time. The files stay
- * open until this is closed, even if the volume is vacuumed or unmounted. Not thread-safe.
+ * A snapshot of a volume's data file from a given record to the end of the file. The underlying files stay open until
+ * the snapshot is closed, even if the volume is vacuumed or unmounted. Not thread-safe.
  */
 public final class AppendedRecords implements AutoCloseable {
     private final Volume volume;
@@ -52,11 +52,11 @@ public final class AppendedRecords implements AutoCloseable {
     }
 
     /**
-     * An appended record, delivered in row order.
+     * An appended record. Records are visited in index order.
      *
-     * @param offset its start offset in the data file
-     * @param bodyBytes its body length; 0 for an empty file or a deletion
-     * @param deletion whether it is a delete marker
+     * @param offset the record's start offset in the data file
+     * @param bodyBytes the body length; 0 for an empty file or a deletion
+     * @param deletion whether the record is a delete marker
      */
     public record Appended(NeedleKey key, long offset, int bodyBytes, boolean deletion) {}
 

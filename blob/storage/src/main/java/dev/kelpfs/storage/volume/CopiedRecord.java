@@ -13,9 +13,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A record appended by one replica, to be applied to another: either a stored file or a deletion. Both can be bodiless,
- * in which case a mark in the padding identifies a file (docs/protocol/disk-format.md, Needle record). SeaweedFS marks
- * neither, so its bodiless records are treated as deletions.
+ * A record copied from one replica to another: either a stored file or a deletion. Empty files and deletions both have
+ * no body, so empty files carry a mark in their padding (docs/protocol/disk-format.md, Needle record). SeaweedFS does
+ * not write this mark, so its bodiless records are treated as deletions.
  */
 public final class CopiedRecord {
     private final ByteBuffer bytes;
@@ -35,7 +35,7 @@ public final class CopiedRecord {
     }
 
     /**
-     * Marks a bodiless record as a file before it is sent.
+     * Marks a bodiless record as an empty file, rather than a deletion, before it is sent.
      *
      * @param end a buffer that ends with the record's padding
      */

@@ -42,7 +42,7 @@ public final class DataHashScan {
     }
 
     /**
-     * Completes the data hash in the volume's digest.
+     * Computes the missing part of the data hash in the volume's digest.
      *
      * @param rate throttles the reads and can cancel the scan
      * @return false if the volume was vacuumed or unmounted during the scan, in which case the caller should retry
@@ -62,7 +62,7 @@ public final class DataHashScan {
     /**
      * Visits the live files of the selected groups in record order. Does nothing if the volume is not mounted.
      *
-     * @param isWanted selects the groups; see {@link VolumeDigest#group}
+     * @param groupFilter selects the groups; see {@link VolumeDigest#group}
      */
     public static void visit(Volume volume, IntPredicate isWanted, ByteRateLimiter rate, Visitor visitor)
             throws IOException {

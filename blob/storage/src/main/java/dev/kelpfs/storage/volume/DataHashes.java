@@ -6,11 +6,11 @@ import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Hashes over the checksums of a volume's live files, one per file group. They cover the records that start before a
- * given data file offset. In a new volume that means all records; otherwise {@link DataHashScan} must read the rest
- * first. After that, every change updates them incrementally.
+ * Hashes over the checksums of a volume's live files, one per file group. The hashes cover the records that start
+ * before a given data file offset. A new volume is fully covered; for an existing volume, {@link DataHashScan} must
+ * first read the uncovered records. Once the volume is fully covered, every write updates the hashes incrementally.
  *
- * <p>Modified under the write lock; readable by any thread. Results may be briefly inconsistent during a change.
+ * <p>Modified under the write lock; readable by any thread. Results may be briefly inconsistent during an update.
  */
 final class DataHashes {
     private final AtomicLongArray groups = new AtomicLongArray(VolumeDigest.GROUPS);
@@ -25,7 +25,7 @@ final class DataHashes {
         this.end = end;
     }
 
-    /** Returns a copy for new volume files that hold the same needles. */
+    /** Returns a copy of the hashes for rewritten volume files that contain the same needles. */
     DataHashes movedTo(long newEnd) {
         DataHashes moved = new DataHashes(newEnd);
         for (int i = 0; i < VolumeDigest.GROUPS; i++) moved.groups.set(i, groups.get(i));
@@ -49,19 +49,19 @@ final class DataHashes {
         return groups.get(group);
     }
 
-    /** Accounts for an appended file. */
+    /** Updates the hashes for a newly appended file. */
     void stored(long keyBits, long entry, int checksum, long recordEnd) {
         if (end != IndexEntry.offset(entry)) return;
         toggle(keyBits, entry, checksum);
         end = recordEnd;
     }
 
-    /** Accounts for an appended deletion. */
+    /** Extends the covered range past a newly appended delete marker. */
     void marked(long offset, long recordEnd) {
         if (end == offset) end = recordEnd;
     }
 
-    /** Removes an overwritten or deleted file. Call before accounting for the change itself. */
+    /** Removes an overwritten or deleted file from the hashes. Call before {@link #stored} or {@link #marked}. */
     void removed(long keyBits, long entry, int checksum) {
         if (IndexEntry.isLive(entry) && IndexEntry.offset(entry) < end) toggle(keyBits, entry, checksum);
     }
@@ -76,7 +76,7 @@ final class DataHashes {
         end = newEnd;
     }
 
-    // The checksum of an empty file is never read.
+    // Empty files use a checksum of 0, because their stored checksum is never read.
     private void toggle(long keyBits, long entry, int checksum) {
         int group = VolumeDigest.group(keyBits);
         groups.set(

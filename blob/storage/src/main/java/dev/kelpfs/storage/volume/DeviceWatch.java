@@ -2,7 +2,7 @@ package dev.kelpfs.storage.volume;
 
 import java.io.IOException;
 
-/** A listener for I/O successes and failures on a file's device, so that the volume can react. Thread-safe. */
+/** A listener that reports a device's I/O successes and failures to the volume. Thread-safe. */
 public interface DeviceWatch {
     /** A no-op listener for files that can be read from elsewhere if their device fails. */
     DeviceWatch NONE = new DeviceWatch() {

@@ -25,7 +25,7 @@ final class FileGeneration implements RecordFile {
     final Path datPath;
     final NeedleIndex index;
     final RecordVersion version;
-    /** Incremented by each vacuum. */
+    /** The compaction revision, incremented by each vacuum. */
     final int revision;
 
     private final Executor diskThreads;
@@ -39,7 +39,7 @@ final class FileGeneration implements RecordFile {
     /**
      * Creates a generation.
      *
-     * @param diskThreads used to close the files when the last reader must not block
+     * @param diskThreads closes the files in the background, so that the last reader does not block
      */
     FileGeneration(
             DiskFile dat,
@@ -98,8 +98,8 @@ final class FileGeneration implements RecordFile {
     }
 
     /**
-     * Releases a reference without waiting for the disk. The last reader delegates the close to a disk thread, because
-     * closing a file that a vacuum replaced makes the kernel free its space, which takes a second for a large file.
+     * Releases a reference without blocking. The last release closes the files on a disk thread: closing a file that a
+     * vacuum has replaced makes the kernel free its blocks, which can take a second for a large file.
      */
     @Override
     public void release() {

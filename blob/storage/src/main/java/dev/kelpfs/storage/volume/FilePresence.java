@@ -5,8 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects that a volume's open data file has been unlinked or replaced. Anything written after that would be lost when
- * the process exits. Thread-safe.
+ * Detects that a volume's open data file has been unlinked or replaced. Writes to such a file would be lost when the
+ * process exits. Thread-safe.
  */
 final class FilePresence {
     private @Nullable FileGeneration checked;

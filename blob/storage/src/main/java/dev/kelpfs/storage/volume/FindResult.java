@@ -10,7 +10,7 @@ public sealed interface FindResult {
         }
     }
 
-    /** The volume never had the key, or a vacuum has removed its deletion. */
+    /** The key was never stored, or was deleted and then purged by a vacuum. */
     record Missing() implements FindResult {
         static final Missing INSTANCE = new Missing();
     }

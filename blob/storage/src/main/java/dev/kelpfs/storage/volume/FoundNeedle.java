@@ -26,7 +26,7 @@ public final class FoundNeedle implements AutoCloseable {
     private final RecordFile file;
     private final long keyBits;
     private final long offset;
-    /** The length from the index, until the record itself shows a different one. */
+    /** The body length from the index, corrected if the record header has a different valid length. */
     private int bodyBytes;
 
     private boolean closed;
@@ -65,7 +65,7 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Reads as much of the record as is in memory without waiting for the disk. The buffer's position tracks how many
+     * Reads as much of the record as is in the page cache, without blocking. The buffer's position tracks how many
      * bytes of the record have been read.
      *
      * @param target a direct buffer, initially at position 0, that is large enough for the record
@@ -144,8 +144,8 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Reads everything except the data; may block. The checksum is not verified: callers that stream the data must
-     * compute it and compare it with {@link NeedleMetadata#checksum()} in either form.
+     * Reads the record's metadata; may block. The checksum is not verified: callers that stream the data must compute
+     * the checksum and compare it with {@link NeedleMetadata#checksum()}, which may be in plain or legacy form.
      *
      * @throws CorruptRecordException if the record is corrupt
      */
@@ -155,7 +155,7 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Reads the whole record, verifies its checksum and returns everything except the data; may block.
+     * Reads the whole record, verifies its checksum and returns its metadata; may block.
      *
      * @throws CorruptRecordException if the record is corrupt
      */
@@ -201,9 +201,9 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Has the kernel copy record data directly to a non-blocking socket. May wait for the disk unless the data was just
-     * read. May be called while another thread is reading. Arguments are as for {@link #readData}, and results as for
-     * {@link DiskFile#send}.
+     * Sends record data to a non-blocking socket using zero-copy I/O. May block on the disk unless the data was just
+     * read. May be called while another thread is reading. See {@link #readData} for the arguments and
+     * {@link DiskFile#send} for the return value.
      */
     public long sendData(int socket, long dataOffset, long bytes) throws IOException {
         if (dataOffset + bytes > bodyBytes)
@@ -224,7 +224,7 @@ public final class FoundNeedle implements AutoCloseable {
         file.release();
     }
 
-    // The padding's content is irrelevant, so the file may end inside it.
+    // A record counts as complete even if the file ends inside its padding.
     private boolean isComplete(ByteBuffer target) {
         return target.position() >= recordBytes() - file.version().paddingBytes(bodyBytes);
     }

@@ -12,16 +12,16 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Group commit for one volume: appends that arrive during a sync wait for the next one, which covers them all. Syncs
- * run on the disk's threads, outside the write lock, and those of different volumes can overlap.
+ * Group commit for one volume: appends that arrive during a sync are batched into the next sync. Syncs run on the
+ * disk's thread pool, outside the write lock, so syncs of different volumes can overlap.
  *
  * <p>Writers that are acknowledged together tend to send their next writes together. A sync is therefore delayed until
- * as many appends are waiting as at the end of the previous one, but for at most half of that sync's duration. Without
- * this delay, a few writers would split into two alternating groups, and each sync would serve only half of them. A
- * single writer is never delayed.
+ * as many appends are waiting as at the end of the previous sync, but for at most half of that sync's duration. Without
+ * this delay, a small set of writers would split into two alternating groups, and each sync would serve only half of
+ * them. A single writer is never delayed.
  *
- * <p>After the first failed sync, all waiting and future appends fail, because the on-disk state is unknown and another
- * sync could falsely succeed.
+ * <p>After the first failed sync, all waiting and future appends fail, because the on-disk state is unknown and a
+ * retried sync could falsely report success.
  */
 final class GroupSync {
     private static final Duration MAX_DELAY = Duration.ofMillis(10);
@@ -45,7 +45,7 @@ final class GroupSync {
 
     @GuardedBy("lock")
     private boolean running;
-    /** Number of appends waiting when the last sync ended, including those it covered. */
+    /** Number of appends that were waiting when the last sync ended, including the appends that it made durable. */
     @GuardedBy("lock")
     private long lastWaiting;
     /** Maximum time that the next sync waits for more appends. */
@@ -139,7 +139,7 @@ final class GroupSync {
     }
 
     /** Waits for another append and returns the remaining time. */
-    @SuppressWarnings("WaitNotInLoop") // The caller loops.
+    @SuppressWarnings("WaitNotInLoop") // The caller rechecks the condition in a loop.
     private long awaitAppend(long nanos) {
         try {
             return enoughWaiting.awaitNanos(nanos);

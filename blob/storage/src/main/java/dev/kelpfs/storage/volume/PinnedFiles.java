@@ -14,8 +14,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A volume's files at one point in time, kept open until this is closed. The volume can still be read, written and
- * vacuumed. Not thread-safe.
+ * A point-in-time snapshot of a volume's files, which stay open until the snapshot is closed. The volume can still be
+ * read, written and vacuumed. Not thread-safe.
  */
 public final class PinnedFiles implements AutoCloseable {
     private final Volume volume;
@@ -59,7 +59,7 @@ public final class PinnedFiles implements AutoCloseable {
         return expected;
     }
 
-    /** Returns the actual file lengths at the same point in time. */
+    /** Returns the actual file lengths at the time the files were pinned. */
     public Lengths found() {
         return found;
     }
@@ -105,7 +105,7 @@ public final class PinnedFiles implements AutoCloseable {
     /**
      * Starts a search for unindexed records.
      *
-     * @param readListener notified of all bytes read
+     * @param readListener notified of the size of each read
      */
     public DroppedRecordCheck checkDroppedRecords(DroppedRecordCheck.ReadListener readListener) throws IOException {
         return new DroppedRecordCheck(
@@ -119,7 +119,7 @@ public final class PinnedFiles implements AutoCloseable {
     }
 
     /**
-     * Reads a row's whole record and checks that the two match.
+     * Reads the record that an index row points to and verifies it against the row.
      *
      * @param entry the row's entry, with a non-zero offset
      * @throws CorruptRecordException if the record is corrupt or does not match
@@ -145,7 +145,8 @@ public final class PinnedFiles implements AutoCloseable {
         boolean deletion = IndexEntry.bodyBytes(entry) == IndexEntry.DELETED_BODY_BYTES;
         long offset = IndexEntry.offset(entry);
         boolean fits = isBodiless(keyBits, offset)
-                // Deletion offsets wrap around to 0 beyond the largest offset that a row can represent.
+                // An index row has a limited offset range, so the offsets of deletions beyond that limit wrap around to
+                // 0.
                 || (deletion && isBodiless(keyBits, offset + IndexEntry.OFFSET_LIMIT_BYTES));
         if (!fits || (!deletion && IndexEntry.bodyBytes(entry) != 0)) {
             throw new CorruptRecordException(

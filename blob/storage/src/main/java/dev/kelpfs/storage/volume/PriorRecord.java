@@ -28,7 +28,7 @@ final class PriorRecord {
 
     private final ByteBuffer scratch = ByteBuffer.allocateDirect(NeedleHeader.BYTES + Integer.BYTES);
 
-    // The most recently loaded record.
+    // State of the most recently loaded record.
     private FileGeneration generation;
     private long offset;
     private int bodyBytes;
@@ -43,8 +43,8 @@ final class PriorRecord {
     /**
      * Loads the record of a live or deleted entry.
      *
-     * @return false if it would block
-     * @throws CorruptRecordException if a different record is at that offset
+     * @return false if the read would block
+     * @throws CorruptRecordException if the entry's offset holds a different record
      */
     boolean load(FileGeneration from, long keyBits, long entry, boolean mayBlock) throws IOException {
         generation = from;
@@ -77,7 +77,7 @@ final class PriorRecord {
         return cookie;
     }
 
-    /** Returns the checksum as stored, in either form. */
+    /** Returns the checksum as stored, in plain or legacy form. */
     int checksum() {
         return checksum;
     }
@@ -100,7 +100,7 @@ final class PriorRecord {
                 at += piece.limit();
             }
         }
-        // Version 1 has no metadata that could differ.
+        // Version 1 records have no metadata to compare.
         if (generation.version == RecordVersion.V1) return Verdict.YES;
         ByteBuffer metadata = ByteBuffer.allocateDirect((int) (offset + NeedleHeader.BYTES + bodyBytes - at));
         if (!fill(metadata, at, mayBlock)) return Verdict.WOULD_BLOCK;

@@ -2,7 +2,7 @@ package dev.kelpfs.storage.volume;
 
 /** A reason for a volume being read-only. */
 public enum ReadOnlyCause {
-    /** Marked read-only by an operator or the master; persisted in the volume info file on request. */
+    /** Marked read-only by an operator or the master. The mark is optionally persisted in the volume info file. */
     MARKED(false),
     /** Like {@link #MARKED}, but deletions are still allowed. */
     MARKED_CAN_DELETE(true),
@@ -22,11 +22,11 @@ public enum ReadOnlyCause {
     CHANGE_ABORTED(false),
     /** A failed append left bytes that could not be truncated. */
     STUCK_TAIL(false),
-    /** Only some of a vacuum's files were installed; the next start installs the rest. */
+    /** A vacuum installed only some of its files; the next server start installs the rest. */
     HALF_VACUUMED(false),
     /** A replacement copy is being received, so new writes would be lost. */
     BEING_REPLACED(false),
-    /** The disk's free space is below its minimum. */
+    /** The disk's free space is below the configured minimum. */
     DISK_LOW(true);
 
     private final boolean deletesAllowed;

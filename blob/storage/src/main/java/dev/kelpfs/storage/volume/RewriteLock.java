@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An exclusive lock for rewriting a volume's files, which cannot be acquired once closed. Thread-safe. */
 final class RewriteLock {
-    /** Guarded by {@code this}, as is the next field. */
+    /** The rewrite that holds the lock, or null if the lock is free. */
     @GuardedBy("this")
     private @Nullable VolumeRewrite rewrite;
 

@@ -5,8 +5,8 @@ import dev.kelpfs.storage.index.NeedleIndex;
 import dev.kelpfs.storage.index.VolumeCounters;
 
 /**
- * The index and counters for a rewrite's new files. Not thread-safe; no other operation waits on it. The rewrite closes
- * it unless the volume has taken ownership.
+ * The index and counters for a rewrite's new files. Not thread-safe, and not shared with other operations. The rewrite
+ * closes the index unless the volume has taken ownership.
  */
 public final class RewrittenIndex implements AutoCloseable {
     private final NeedleIndex index;

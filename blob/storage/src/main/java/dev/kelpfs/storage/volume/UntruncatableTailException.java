@@ -2,7 +2,7 @@ package dev.kelpfs.storage.volume;
 
 import java.io.IOException;
 
-/** Thrown when a failed append left bytes that could not be truncated, so that nothing may be appended after them. */
+/** Thrown when a failed append left partial bytes that could not be truncated. No further appends are allowed. */
 final class UntruncatableTailException extends IOException {
     private static final long serialVersionUID = 1L;
 

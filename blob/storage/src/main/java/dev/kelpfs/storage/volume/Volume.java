@@ -106,17 +106,17 @@ public final class Volume {
     }
 
     /**
-     * Returns whether the volume is withheld from the master. This applies after several consecutive device errors,
-     * until it is marked writable again, and after its data file disappears, until it is remounted.
+     * Returns whether the volume is quarantined, i.e. not reported to the master. Several consecutive device errors
+     * quarantine a volume until it is marked writable again; a missing data file quarantines it until it is remounted.
      */
     public boolean isQuarantined() {
         return readOnly().has(ReadOnlyCause.DEVICE_ERRORS) || readOnly().has(ReadOnlyCause.VANISHED);
     }
 
     /**
-     * Checks that the data file on disk is still the open one. Call periodically.
+     * Checks that the open data file has not been unlinked or replaced. Call periodically.
      *
-     * @return true if this call found it missing
+     * @return true if this call detected the loss
      */
     public boolean checkPresence() {
         FileGeneration generation = current;
@@ -245,9 +245,10 @@ public final class Volume {
     }
 
     /**
-     * Appends a record from another replica to repair this one. Behaves like {@link #append(NeedleDraft, Durability)},
-     * except that the key's existing record may have a different cookie or be corrupt. The record is stored verbatim,
-     * with this key and a new timestamp; a bodiless record becomes an empty file.
+     * Appends a record from another replica to repair this replica. Behaves like
+     * {@link #append(NeedleDraft, Durability)}, except that the key's existing record may have a different cookie or be
+     * corrupt. The record is stored verbatim, with the given key and a new timestamp; a bodiless record becomes an
+     * empty file.
      *
      * @param record a record from a volume with the same {@link #version}
      * @return {@link AppendResult.Unchanged} if an intact record with the same cookie and data already exists
@@ -353,8 +354,8 @@ public final class Volume {
     }
 
     /**
-     * Clears the read-only marks and the device error quarantine. Causes from a failed check or sync remain until the
-     * volume is reopened.
+     * Clears the read-only marks and the device error quarantine. A volume that failed a consistency check or a sync
+     * stays read-only until it is reopened.
      *
      * @return the remaining read-only state
      * @throws IOException if the change could not be persisted
@@ -364,8 +365,8 @@ public final class Volume {
     }
 
     /**
-     * Persists a new replica placement in both the info file and the data file, so that it survives the loss of either.
-     * It takes effect on the next mount.
+     * Persists a new replica placement in both the info file and the data file, so that the setting survives the loss
+     * of either file. The placement takes effect on the next mount.
      */
     public void saveReplication(ReplicaPlacement newPlacement) throws IOException {
         marks.saveReplication(newPlacement);
@@ -384,27 +385,27 @@ public final class Volume {
     }
 
     /**
-     * Durably records that a complete set of shards exists next to the volume.
+     * Durably records that the volume has been erasure-coded and a complete set of shards exists locally.
      *
-     * @param datBytes length of the data file they were generated from
+     * @param datBytes length of the data file that the shards were generated from
      */
     public void markEncoded(CodingInfo coding, long datBytes) throws IOException {
         marks.markEncoded(coding, version.number(), datBytes);
     }
 
-    /** Sets whether the free space on the volume's disk is below its minimum. */
+    /** Sets whether the free space on the volume's disk is below the configured minimum. */
     public void setDiskLow(boolean low, String reason) {
         health.setDiskLow(low, reason);
     }
 
     /**
-     * Unmounts the volume. Any vacuum is stopped, queued appends are rejected, and readers finish with the files they
-     * hold. If {@code sync} is true, the files are durable afterwards.
+     * Unmounts the volume. Any vacuum is stopped, queued appends are rejected, and in-flight reads are allowed to
+     * finish. If {@code sync} is true, the files are synced first.
      *
      * @throws IOException if the sync failed; the volume is unmounted regardless
      */
     public void unmount(boolean sync) throws IOException {
-        // Stop the owner outside the rewrite lock's monitor, because stopping releases that lock.
+        // Stop the rewrite outside the rewrite lock's monitor, because stop() waits for that lock to be released.
         rewriteLock.close().ifPresent(RewriteOwner::stop);
         FileGeneration generation = detach(_ -> true);
         if (generation == null) return;
@@ -419,7 +420,8 @@ public final class Volume {
     }
 
     /**
-     * Unmounts without syncing if the condition holds while no append or vacuum is in progress.
+     * Unmounts the volume without syncing, if the condition holds and no vacuum is in progress. The condition is
+     * evaluated under the write lock.
      *
      * @return false if the volume remains mounted
      */
@@ -494,8 +496,8 @@ public final class Volume {
     }
 
     /**
-     * Runs a change under the write lock. If it fails after writing the files but before updating the index, the volume
-     * becomes read-only.
+     * Runs a write or deletion under the write lock. If it fails after writing the files but before updating the index,
+     * the volume becomes read-only.
      */
     private <T> T mutate(DiskWork<T> work) throws IOException {
         long end = writer.log().datEnd();

@@ -17,7 +17,7 @@ final class VolumeHealth implements DeviceWatch {
     private final VolumeId id;
     private final Path dat;
     private final AtomicInteger deviceErrors = new AtomicInteger();
-    /** Written only while holding {@code this}. */
+    /** Written only while synchronized on {@code this}. */
     private volatile ReadOnlyState state;
 
     VolumeHealth(VolumeId id, Path dat, ReadOnlyState state) {

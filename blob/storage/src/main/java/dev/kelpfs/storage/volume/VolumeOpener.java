@@ -69,11 +69,11 @@ public final class VolumeOpener {
             throws IOException {
         Disk disk = context.disk();
         CompactionLeftovers.recover(disk, files.located(disk));
-        // The note marks an interrupted removal or incoming copy, whose files can be deleted.
+        // A note file marks an interrupted deletion or incoming copy, so the existing files can be deleted.
         boolean unfinished = disk.exists(files.note());
         Optional<Volume> created;
         if (unfinished || !isUsed(disk, files.dat())) {
-            // The index and info file may be all this server has of a volume whose data is stored elsewhere or is
+            // Do not delete an index and info file without checking: the volume's data may be stored elsewhere or be
             // temporarily missing.
             if (!unfinished) UnsupportedFormats.checkLeftovers(disk, files.located(disk));
             VolumeRemoval.removeAll(disk, files);
@@ -96,8 +96,8 @@ public final class VolumeOpener {
     }
 
     /**
-     * Describes an unmounted volume's files that must not be overwritten, or returns empty if there are only leftovers
-     * of interrupted operations.
+     * Returns a description of the existing files that prevent overwriting an unmounted volume, or empty if there are
+     * only leftovers of interrupted operations.
      */
     public static Optional<String> describeFiles(Disk disk, VolumeFiles files) throws IOException {
         if (disk.exists(files.note())) return Optional.empty();
@@ -133,8 +133,8 @@ public final class VolumeOpener {
     }
 
     /**
-     * Opens a volume known to have exactly a data, an index and an info file in one directory. Skips the checks for
-     * leftovers of interrupted operations, which speeds up starting a server with thousands of volumes.
+     * Opens a volume known to consist of exactly one data file, index file and info file in the same directory. Skips
+     * the checks for leftovers of interrupted operations, which speeds up starting a server with thousands of volumes.
      */
     public static Volume openPlain(VolumeContext context, VolumeFiles files) throws IOException {
         VolumeOpener opener = new VolumeOpener(context, files);
@@ -177,8 +177,8 @@ public final class VolumeOpener {
         try {
             return VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
         } catch (CorruptVolumeInfoException corrupt) {
-            // The corrupt file may have marked the volume read-only, so keep it read-only until an operator has checked
-            // it.
+            // The corrupt info file may have marked the volume read-only, so keep the volume read-only until an
+            // operator has checked it.
             markCorrupt(String.valueOf(corrupt.getMessage()));
             return VolumeInfo.NONE;
         }
@@ -359,7 +359,10 @@ public final class VolumeOpener {
         return new Volume(context, files, generation, ttl, placement, info, writer, readOnly);
     }
 
-    /** Returns when the last file was stored, or the latest possible time if other software has sorted the records. */
+    /**
+     * Returns when the last file was stored, in seconds since the epoch. Falls back to the data file's modification
+     * time if other software has sorted the records.
+     */
     private static long lastStored(FileGeneration generation, IndexReplay replay, long modified) {
         boolean isKnown = generation.version == RecordVersion.V3 && replay.isAscending() && replay.lastFileEntry() != 0;
         if (!isKnown) return modified;
@@ -392,7 +395,7 @@ public final class VolumeOpener {
         }
     }
 
-    /** Verifies the record that ends last and returns its timestamp. */
+    /** Verifies the last indexed record and returns its timestamp. */
     private long check(FileGeneration generation, IndexReplay replay) throws IOException {
         if (replay.reachesBeyond()) {
             markCorrupt(files.dat() + " at " + IndexEntry.offset(replay.beyondEntry()) + ": the record for key "

@@ -20,8 +20,8 @@ public final class VolumeRecords {
     }
 
     /**
-     * Returns everything appended after the given time, for replicas that tail this one. After a SeaweedFS vacuum the
-     * records are in key order, so the result starts at the first later record and may include earlier ones. Volumes
+     * Returns all records appended after the given time, for replicas that tail this volume. After a SeaweedFS vacuum
+     * the records are in key order, so the result starts at the first newer record and may include older ones. Volumes
      * without record timestamps (versions 1 and 2) return all records.
      *
      * @param epochNanos exclusive lower bound on the append time, in nanoseconds since the epoch
@@ -104,7 +104,7 @@ public final class VolumeRecords {
     /**
      * A key's index state at the time it was read.
      *
-     * @param revision the compaction revision, modulo 65,536, since a vacuum moves records
+     * @param revision the compaction revision, modulo 65,536; needed because a vacuum changes record offsets
      * @param entry see {@link IndexEntry}; a deleted entry matches any other deleted entry
      */
     public record IndexState(int revision, long entry) {}
@@ -157,9 +157,9 @@ public final class VolumeRecords {
     }
 
     /**
-     * Returns when the last record was appended, in nanoseconds since the epoch; may block. This replica lacks anything
-     * written to another replica after that. Versions 1 and 2 have no record timestamps, so the data file's
-     * modification time is returned instead.
+     * Returns when the last record was appended, in nanoseconds since the epoch; may block. Any later write to another
+     * replica is missing from this replica. Versions 1 and 2 have no record timestamps, so the data file's modification
+     * time is returned instead.
      */
     public long lastAppendEpochNanos() throws IOException {
         FileGeneration generation = volume.version() == RecordVersion.V3 ? volume.acquire() : null;

@@ -12,8 +12,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A held rewrite lock on a volume. Provides the current files, which stay open until this is closed, and the method
- * that replaces them. The volume remains readable and writable. May be used from any thread, but not concurrently.
+ * A handle for the holder of a volume's rewrite lock. Gives access to the current files, which stay open until the
+ * handle is closed, and allows replacing them. The volume remains readable and writable. May be used from any thread,
+ * but not concurrently.
  */
 public final class VolumeRewrite implements AutoCloseable {
     private final Volume volume;
@@ -83,10 +84,10 @@ public final class VolumeRewrite implements AutoCloseable {
     }
 
     /**
-     * Starts a search for records that are not dead but would be missing from the new files.
+     * Starts a search for live records that would be missing from the new files.
      *
      * @param ends the end offsets of the current files when the copy began
-     * @param readListener notified of all bytes read
+     * @param readListener notified of the size of each read
      */
     public DroppedRecordCheck checkDroppedRecords(Ends ends, DroppedRecordCheck.ReadListener readListener)
             throws IOException {
@@ -123,7 +124,7 @@ public final class VolumeRewrite implements AutoCloseable {
     }
 
     /** Runs a read of the current files and reports any device failure to the volume. */
-    public <T> T readListener(DiskWork<T> work) throws IOException {
+    public <T> T guarded(DiskWork<T> work) throws IOException {
         return volume.guarded(work);
     }
 

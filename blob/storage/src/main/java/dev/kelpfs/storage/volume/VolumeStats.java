@@ -6,9 +6,9 @@ package dev.kelpfs.storage.volume;
  * @param datBytes length of the data file
  * @param idxBytes length of the index file
  * @param files number of needles stored since the last vacuum, including overwritten and deleted ones
- * @param fileBytes their total body length
+ * @param fileBytes total body length of the stored needles
  * @param deleted number of overwritten or deleted needles
- * @param deletedBytes their total body length
+ * @param deletedBytes total body length of the overwritten or deleted needles
  * @param maxKey the largest key, unsigned
  * @param modifiedEpochSeconds when the data file was last written
  * @param storedEpochSeconds when a file was last stored, ignoring deletions and vacuums

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements writes and deletions (docs/protocol/disk-format.md, Writing to a volume, Deleting from a volume, Appending
- * a raw record). Used only under the volume's write lock. If {@code mayBlock} is false, only cached data is read and
- * the result may be busy.
+ * a raw record). Callers must hold the volume's write lock. If {@code mayBlock} is false, only cached data is read, and
+ * the result is {@code Busy} on a cache miss.
  */
 final class VolumeWriter {
     private final Ttl volumeTtl;
@@ -51,9 +51,9 @@ final class VolumeWriter {
         this.lastStoredEpochSeconds = storedEpochSeconds;
     }
 
-    /** Returns a writer that takes over from this one on new files that hold the same needles. */
+    /** Returns a successor writer for rewritten volume files that contain the same needles. */
     VolumeWriter continueWith(AppendLog nextLog, VolumeCounters nextCounters) {
-        // The contents can differ, because a vacuum also drops files whose TTL has expired.
+        // Reuse the hashes only if the content is unchanged; a vacuum also drops files whose TTL has expired.
         boolean same = dataHashes.end() == log.datEnd()
                 && nextCounters.live() == counters.live()
                 && nextCounters.hash() == counters.hash();
@@ -138,7 +138,7 @@ final class VolumeWriter {
         AppendResult rejection =
                 store(key.bits(), record.bodyBytes(), log.encoder.encode(record, key.bits(), nanos), nanos, checksum);
         if (rejection != null) return rejection;
-        // The checksum that was included in the hashes is no longer readable.
+        // The old record's checksum is unreadable and cannot be removed from the hashes, so reset them.
         if (replaces && !intact) dataHashes = new DataHashes(0);
         return new AppendResult.Stored(dataBytes, checksum, nanos);
     }
@@ -167,7 +167,7 @@ final class VolumeWriter {
             throws IOException {
         FileGeneration generation = log.generation;
         long offset = log.datEnd();
-        // This applies to empty records too, whose row would otherwise point to another record.
+        // The limit also applies to empty records, whose index row would otherwise point to the wrong record.
         if (offset >= IndexEntry.OFFSET_LIMIT_BYTES) {
             return new AppendResult.VolumeFull(
                     "the volume has reached " + offset + " bytes, the maximum that its index can address");

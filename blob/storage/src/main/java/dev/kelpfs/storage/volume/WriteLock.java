@@ -6,16 +6,16 @@ import java.util.concurrent.locks.ReentrantLock;
 /** The lock that guards all changes to a volume's files. Thread-safe. */
 final class WriteLock {
     /**
-     * About one microsecond. A holder that takes longer has probably been descheduled, so further spinning is
-     * pointless.
+     * Spin limit, about one microsecond in total. A thread that holds the lock longer has probably been descheduled, so
+     * further spinning is pointless.
      */
     private static final int MAX_SPINS = 20;
 
     private final ReentrantLock lock = new ReentrantLock();
 
     /**
-     * True while a thread waits in {@link #call}, for example to finish a rewrite. Non-blocking callers then yield the
-     * lock to it.
+     * True while a thread waits in {@link #call}, for example to finish a rewrite. {@link #tryLock} then fails, to give
+     * that thread priority.
      */
     private volatile boolean reserved;
 

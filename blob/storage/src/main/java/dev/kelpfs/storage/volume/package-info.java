@@ -1,7 +1,7 @@
 /**
- * A single open volume: opening it, and finding, appending and deleting needles. Start at
- * {@link dev.kelpfs.storage.volume.Volume}. {@link dev.kelpfs.storage.volume.VolumeOpener} opens one from its files,
- * which are described in {@code storage.files} and checked and repaired in {@code storage.repair}.
+ * A single open volume, with needle lookup, append and delete. Start at {@link dev.kelpfs.storage.volume.Volume}.
+ * {@link dev.kelpfs.storage.volume.VolumeOpener} opens a volume from its files, which are described in
+ * {@code storage.files} and checked and repaired in {@code storage.repair}.
  *
  * <p>Invariants: changing a volume's files requires its write lock; reading them requires a reference to a
  * {@link dev.kelpfs.storage.volume.FileGeneration}; a record's index row is written before the append is acknowledged;

@@ -13,8 +13,8 @@ import java.util.Set;
  */
 public final class MaintenanceInterceptor implements ServerInterceptor {
     /**
-     * Calls that mark volumes, including scrubs that do so, are not listed: their handlers reject them after checking
-     * that the volume exists.
+     * RPCs that are rejected in maintenance mode. RPCs that mark volumes read-only or writable, including scrubs, are
+     * not listed: their handlers check for maintenance mode after checking that the volume exists.
      */
     private static final Set<String> MUTATING_METHODS = Set.of(
             "BatchDelete",

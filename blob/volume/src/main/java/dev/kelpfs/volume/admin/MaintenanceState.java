@@ -21,7 +21,7 @@ public final class MaintenanceState {
 
     private final Disk disk;
     private final Path path;
-    /** Written only while holding {@code this}. */
+    /** Written only while synchronized on {@code this}. */
     private volatile VolumeServerState state;
 
     private MaintenanceState(Disk disk, Path path, VolumeServerState state) {
@@ -59,8 +59,8 @@ public final class MaintenanceState {
     /**
      * Replaces the state.
      *
-     * @param wanted the new state, whose version must match the current one (optimistic locking) so that administrators
-     *     do not overwrite each other's changes
+     * @param requested the new state, whose version must match the current version (optimistic locking) so that
+     *     administrators do not overwrite each other's changes
      */
     synchronized VolumeServerState change(VolumeServerState wanted) throws StatusException, IOException {
         if (wanted.getVersion() != state.getVersion()) {

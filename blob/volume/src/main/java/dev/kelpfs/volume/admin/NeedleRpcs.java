@@ -35,8 +35,8 @@ import java.time.InstantSource;
  * Reads and writes individual records, for tools that compare and repair replicas. All calls may block.
  *
  * <p>Source: docs/protocol/volume-server.md, gRPC interface, Single records. Unlike in SeaweedFS, records are verified
- * before they are sent or stored. A record written under a different key gets that key in its header; otherwise readers
- * would consider it corrupt.
+ * before they are sent or stored. When a record is written under a different key, its header is updated with the new
+ * key; otherwise readers would consider the record corrupt.
  */
 public final class NeedleRpcs {
     private static final Path SOURCE_NAME = Path.of("needle_blob");

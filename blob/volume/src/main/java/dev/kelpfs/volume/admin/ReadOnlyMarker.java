@@ -13,8 +13,8 @@ public record ReadOnlyMarker(MasterReadOnlyNotifier master, HeartbeatUpdates hea
      * @throws IOException if the mark could not be persisted; the volume stays read-only until the next restart
      */
     void set(Volume volume, boolean canDelete, boolean persist) throws IOException {
-        // Notify before the change so that the master stops assigning files here, and again afterwards because an
-        // earlier heartbeat may have cleared the mark.
+        // Notify the master before the change so that it stops assigning files to the volume, and again afterwards
+        // because an in-flight heartbeat may have cleared the mark on the master.
         master.notifyMaster(volume.id(), true);
         try {
             volume.markReadOnly(canDelete, persist);

@@ -122,7 +122,7 @@ public final class VacuumRpcs {
     /**
      * Commits a compaction.
      *
-     * @return the state after the commit; the read-only flag is the volume's value from before it
+     * @return the volume size after the commit, and whether the volume was read-only before the commit
      */
     VacuumVolumeCommitResponse commit(VacuumVolumeCommitRequest request) throws StatusException, IOException {
         Volume volume = mounted(request.getVolumeId());

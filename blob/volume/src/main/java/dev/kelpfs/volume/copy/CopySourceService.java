@@ -81,7 +81,8 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
             ReadVolumeFileStatusRequest request, StreamObserver<ReadVolumeFileStatusResponse> out) {
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
-            // Both lengths must be from the same instant, or the copy could have index rows without records.
+            // Pin the files so that both lengths are consistent; otherwise the copy could have index rows without
+            // records.
             try (PinnedFiles files = volume.pinFiles().orElseThrow(() -> notFound(volume.id()))) {
                 VolumeStats numbers = volume.numbers();
                 return ReadVolumeFileStatusResponse.newBuilder()

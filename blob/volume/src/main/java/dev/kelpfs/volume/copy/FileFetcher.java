@@ -59,7 +59,7 @@ public final class FileFetcher {
     /**
      * Creates a transfer.
      *
-     * @param bytesPerSecond the combined rate limit for all its files; 0 for none
+     * @param bytesPerSecond the rate limit shared by all files in the transfer; 0 for unlimited
      */
     public Transfer transfer(long bytesPerSecond, BooleanSupplier cancelled, LongConsumer progress) {
         ByteRateLimiter rate = new ByteRateLimiter(bytesPerSecond, ticker, Sleeper.sleeping(), () -> check(cancelled));
@@ -74,8 +74,9 @@ public final class FileFetcher {
      * A fetched file.
      *
      * @param modifiedEpochSeconds the source's modification time, also applied to the new file
-     * @param checksum the CRC-32C of the new file as read back
-     * @param compared true if it matched the source's checksum; false if the source sent none, as with SeaweedFS
+     * @param checksum the CRC-32C of the new file as read back from disk
+     * @param compared true if the checksum was verified against the source's; false if the source sent no checksum, as
+     *     with SeaweedFS
      */
     public record Fetched(long bytes, long modifiedEpochSeconds, String checksum, boolean compared) {}
 
@@ -83,7 +84,7 @@ public final class FileFetcher {
      * Copies one file.
      *
      * @param target must not exist; deleted on failure
-     * @return empty if the source has no such file and the request allows that
+     * @return empty if the source has no such file and the request tolerates a missing file
      * @throws IOException if the source rejects or aborts the call, on a disk error, or on a checksum mismatch
      */
     public Optional<Fetched> fetch(ServerAddress source, CopyFileRequest request, Path target, Transfer transfer)

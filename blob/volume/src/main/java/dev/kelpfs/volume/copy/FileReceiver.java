@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
     private static final Pattern SUFFIX = Pattern.compile("\\.[A-Za-z0-9]+");
-    /** Files that a mounted volume uses, which must not be replaced. */
+    /** Extensions of the files that a mounted volume uses, which must not be replaced. */
     private static final Set<String> IN_USE = Set.of(".dat", ".idx", ".vif", ".cpd", ".cpx", ".cpc", ".note");
 
     private final Store store;

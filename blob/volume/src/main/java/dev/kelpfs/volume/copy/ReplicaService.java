@@ -85,7 +85,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
                 });
             }
             for (Volume volume : volumes) {
-                // Omit a volume whose file has disappeared, so that another replica can replace it.
+                // Omit a volume whose data file has disappeared, so that it can be re-replicated.
                 if (!volume.readOnly().has(ReadOnlyCause.VANISHED))
                     response.addVolumes(message(volume, request.getVolumeIdsCount() > 0));
             }

@@ -18,17 +18,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A savepoint to which volume copies can be rolled back. Updates either extend a copy's files or replace all of them,
- * so it is enough to record the file lengths and move replaced files here. Not thread-safe; methods block.
+ * A savepoint to which backup copies of volumes can be rolled back. An update either appends to a copy's files or
+ * replaces all of them, so the savepoint only needs to record the file lengths and retain replaced files. Not
+ * thread-safe; methods block.
  *
- * <p>The {@code .kelp-savepoint} directory holds the replaced files and a {@code state} file. Its first line is the
- * savepoint's label, followed by one line per volume with the data file length, index length and name, separated by
- * spaces.
+ * <p>The {@code .kelp-savepoint} directory holds the replaced files and a {@code state} file. The first line of that
+ * file is the savepoint's label, followed by one line per volume with the data file length, index length and name,
+ * separated by spaces.
  */
 final class Savepoint {
     static final String DIRECTORY = ".kelp-savepoint";
 
-    /** A copy's state at the savepoint. */
+    /** The name and file lengths of a backed-up volume at the time of the savepoint. */
     private record SavedVolume(VolumeName name, long datBytes, long idxBytes) {}
 
     private final Disk disk;
@@ -89,7 +90,7 @@ final class Savepoint {
     }
 
     /**
-     * Records the current state of all copies, replacing any earlier savepoint.
+     * Records the current state of all backed-up volumes, replacing any earlier savepoint.
      *
      * @param newLabel a single, non-empty line
      */
@@ -129,7 +130,8 @@ final class Savepoint {
     }
 
     /**
-     * Moves the files of a copy that is about to be replaced into the savepoint, if it needs them.
+     * Moves the files of a volume that is about to be replaced into the savepoint directory, if a rollback would need
+     * them.
      *
      * @return whether the files were moved
      */
@@ -140,7 +142,8 @@ final class Savepoint {
         VolumeFiles files = liveFiles(saved);
         if (disk.exists(savedFiles.dat()) || !disk.exists(files.dat())) return false;
         store.unmount(id);
-        // The data file is moved in last and moved out first, so its presence implies that all files are here.
+        // The data file is moved in last and moved out first, so its presence implies that all files are in the
+        // savepoint directory.
         moveAuxiliaryFiles(files, savedFiles);
         syncDirectories();
         disk.rename(files.dat(), savedFiles.dat());
@@ -175,15 +178,16 @@ final class Savepoint {
             VolumeId id = saved.name.id();
             if (disk.exists(savedFiles(saved).dat())) {
                 store.delete(id, false);
-                // Otherwise, after a power loss, a surviving removal marker would cause the restored files to be
-                // deleted.
+                // Make the deletion durable first. Otherwise a removal marker could survive a power loss and cause the
+                // restored files to be deleted.
                 syncDirectories();
                 restore(id);
             }
             store.unmount(id);
             if (!truncate(files.dat(), saved.datBytes))
                 throw new IOException(files.dat() + " is shorter than it was at the savepoint");
-            // A crash may have corrupted the index. If it is deleted, the store rebuilds it from the data.
+            // An index that is too short was corrupted by a crash. Delete it, so that the store rebuilds it from the
+            // data file.
             if (!truncate(files.idx(), saved.idxBytes)) disk.delete(files.idx());
             store.mount(id);
             if (store.volume(id).isEmpty())

@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * @param bytes its length when it was opened
  */
 record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoCloseable pin) implements AutoCloseable {
-    /** Accepts any compaction revision. */
+    /** Revision value that matches any compaction revision. */
     private static final int ANY_REVISION = -1;
 
     private static final int REVISION_MASK = 0xffff;
@@ -37,7 +37,7 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
     /**
      * Opens the requested file.
      *
-     * @return empty if it does not exist and the request allows that
+     * @return empty if the file does not exist and the request tolerates a missing file
      * @throws StatusException if the requested file cannot be copied
      */
     static Optional<SourceFile> open(Store store, Disk disk, CopyFileRequest request)

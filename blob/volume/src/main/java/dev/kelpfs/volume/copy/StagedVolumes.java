@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Volumes whose files are uploaded individually, for example by a client that decoded a volume itself. They are served
- * once the client reports them complete; a restart deletes incomplete ones. Thread-safe.
+ * Stages volumes whose files are uploaded individually, for example by a client that decoded the volume from EC shards.
+ * A volume is served once the client reports it complete; incomplete volumes are deleted on restart. Thread-safe.
  *
  * <p>Source: docs/protocol/volume-server.md, Copying volumes.
  */

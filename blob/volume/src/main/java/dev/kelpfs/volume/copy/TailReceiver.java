@@ -18,7 +18,7 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Applies changes from another replica to the local one, in order. */
+/** Tails another replica and applies its changes to the local replica, in order. */
 record TailReceiver(RpcChannels channels) {
     private static final Path SOURCE_NAME = Path.of("tail");
     /** Maximum valid record size, since body lengths are signed 32-bit numbers. */

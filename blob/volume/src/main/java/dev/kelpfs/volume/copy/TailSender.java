@@ -32,8 +32,8 @@ final class TailSender {
     private final ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
 
     /**
-     * Everything up to this offset has been sent. The offset is valid until the next vacuum, after which the timestamp
-     * below is used.
+     * Data file offset up to which all records have been sent. A vacuum invalidates the offset, after which
+     * {@code sinceEpochNanos} is used instead.
      */
     private long sentEnd;
 

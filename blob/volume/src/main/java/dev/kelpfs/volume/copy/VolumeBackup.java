@@ -101,8 +101,8 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     /**
-     * Creates a savepoint of all copies, unless one with this label already exists. Until it is released, replaced
-     * copies keep using disk space.
+     * Creates a savepoint of all backed-up volumes, unless a savepoint with this label already exists. Replaced volume
+     * files keep using disk space until the savepoint is released.
      *
      * @param label a single, non-empty line
      */
@@ -111,7 +111,7 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     /**
-     * Rolls back to the savepoint and releases it, if it has this label.
+     * Rolls back to the savepoint with the given label and releases it.
      *
      * @return false if there is no savepoint or it has a different label
      */
@@ -127,7 +127,7 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     /**
-     * The state of a copy after an update.
+     * The result of updating a volume's backup copy.
      *
      * @param complete whether this was a full rather than an incremental copy
      * @param copiedBytes number of data file bytes copied
@@ -141,7 +141,7 @@ public final class VolumeBackup implements AutoCloseable {
         /**
          * Reports progress.
          *
-         * @param bytes number of data file bytes received so far, out of {@code all}
+         * @param bytes number of data file bytes received so far, out of {@code totalBytes}
          */
         void received(long bytes, long all);
     }
@@ -224,8 +224,8 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     /**
-     * Returns the encoder run whose shards a copy was decoded from, or 0 if there is no copy or it was not decoded from
-     * shards.
+     * Returns the id of the EC encoding run whose shards the backup copy was decoded from, or 0 if there is no copy or
+     * it was not decoded from shards.
      */
     public long encoderRun(VolumeId id) throws IOException {
         Optional<Volume> copy = store.volume(id);
@@ -236,7 +236,7 @@ public final class VolumeBackup implements AutoCloseable {
         return coding == null ? 0 : coding.encodeEpochNanos();
     }
 
-    /** Applies deletions from the source to a copy, ignoring files that it does not have. */
+    /** Applies deletions from the source to a backup copy, ignoring keys that are not in the copy. */
     public void delete(VolumeId id, long[] keys) throws IOException {
         Optional<Volume> copy = store.volume(id);
         if (copy.isEmpty()) return;
@@ -248,20 +248,21 @@ public final class VolumeBackup implements AutoCloseable {
         }
     }
 
-    /** Deletes a copy. */
+    /** Deletes a volume's backup copy. */
     public void delete(VolumeId id) throws IOException {
         store.delete(id, false);
     }
 
-    /** Returns the files of all copies. */
+    /** Returns the files of all backed-up volumes. */
     public List<VolumeFiles> volumes() {
         return store.volumes().stream().map(Volume::files).toList();
     }
 
     /**
-     * Returns whether a server has the volume that a copy was taken from or restored to, possibly with later changes.
+     * Returns whether the server holds the volume that the backup copy was taken from or restored to, possibly with
+     * later changes.
      *
-     * @param id the id of a copy
+     * @param id the id of a backed-up volume
      * @throws IOException if the server has no volume with this id or does not respond
      */
     public boolean isOn(ServerAddress server, VolumeId id) throws IOException {
@@ -280,8 +281,8 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     /**
-     * Returns whether the copy's index is a prefix of the server's. Lengths alone could match a different volume with
-     * the same id.
+     * Returns whether the copy's index is a prefix of the server's index. Comparing only the lengths could match a
+     * different volume with the same id.
      */
     private boolean hasIndexPrefix(Volume copy, ServerAddress server, ReadVolumeFileStatusResponse status)
             throws IOException {
@@ -308,7 +309,7 @@ public final class VolumeBackup implements AutoCloseable {
                         .build());
     }
 
-    /** Returns whether a copy contains this file and it is not deleted. */
+    /** Returns whether the backup contains this file and the file is not deleted. */
     public boolean has(FileId file) {
         Optional<Volume> copy = store.volume(file.volume());
         if (copy.isEmpty() || !(copy.get().find(file.key()) instanceof FindResult.Hit found)) return false;
@@ -395,8 +396,8 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     /**
-     * Replicas may store concurrent writes in different orders, in which case a copy of one cannot be continued from
-     * another.
+     * Checks that the old index is a prefix of the new index. Replicas may store concurrent writes in different orders,
+     * in which case a backup taken from one replica cannot be continued from another.
      */
     private void requireIndexPrefix(VolumeFiles location, ServerAddress source) throws IOException {
         boolean isSame = true;
@@ -424,7 +425,7 @@ public final class VolumeBackup implements AutoCloseable {
         if (store.volume(id).isEmpty()) throw new IOException("cannot open the copy of volume " + id + ": " + result);
     }
 
-    /** Verifies the records of all rows starting at the given one. */
+    /** Verifies the records of all index rows from {@code firstRow} onward. */
     private void verify(VolumeId id, long firstRow) throws IOException {
         Volume volume = store.volume(id).orElseThrow();
         try (DiskFile idx = disk.open(volume.files().idx(), Open.READ)) {

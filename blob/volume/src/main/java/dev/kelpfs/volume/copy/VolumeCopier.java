@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 final class VolumeCopier {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCopier.class);
     private static final int STATUS_TIMEOUT_SECONDS = 60;
-    /** The copy is retried if the source vacuums the volume during the transfer. */
+    /** Maximum number of attempts. The copy is retried if the source vacuums the volume during the transfer. */
     private static final int MAX_ATTEMPTS = 3;
 
     private final Store store;
@@ -82,13 +82,14 @@ final class VolumeCopier {
             ReadVolumeFileStatusResponse status = status(parameters);
             try (IncomingVolume incoming = reserve(parameters, status)) {
                 fetch(parameters, status, incoming, transfer);
-                // Fails if the volume was deleted at the source during the copy, which must not resurrect it.
+                // Recheck the source: this fails if the volume was deleted during the copy, so that the copy does not
+                // resurrect it.
                 status(parameters);
                 if (cancelled.getAsBoolean()) throw new WorkCancelledException();
                 boolean isFirst = store.volume(parameters.id).isEmpty();
                 Volume copy = store.accept(incoming);
-                // Mounting a large volume takes seconds. A caller that cancelled in that time will not run the
-                // catch-up, so the replica would be missing files.
+                // Mounting a large volume takes seconds. A caller that cancelled in the meantime will not run the
+                // catch-up, so discard the new replica, which could be missing files.
                 if (!isFirst || !cancelled.getAsBoolean()) return copy;
                 store.delete(parameters.id, false);
                 throw new WorkCancelledException();

@@ -9,11 +9,11 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Syncs and reads back a file while it is still being written. Starting only after the last byte would double the time
- * of a copy. Confined to the thread that writes the file.
+ * Incrementally syncs a file and reads it back while it is still being written. Verifying only after the last byte
+ * would double the duration of a copy. Confined to the thread that writes the file.
  */
 final class WrittenFileCheck implements AutoCloseable {
-    /** Smaller steps would sync too often. */
+    /** Minimum number of bytes per verification step. Smaller steps would sync too often. */
     private static final long STEP_BYTES = 32 << 20;
 
     private static final int PIECE_BYTES = 1 << 20;
@@ -22,8 +22,8 @@ final class WrittenFileCheck implements AutoCloseable {
     private final BooleanSupplier cancelled;
     private final FileChecksum sum = new FileChecksum();
     /**
-     * The most recently started step, or null before the first. Only one runs at a time, so it may safely use the
-     * fields.
+     * The most recently started verification step, or null if none has started. Only one step runs at a time, so steps
+     * need no locking.
      */
     private @Nullable FutureTask<@Nullable Void> step;
 
@@ -81,7 +81,8 @@ final class WrittenFileCheck implements AutoCloseable {
     }
 
     /**
-     * Waits for the reader thread, which exits promptly if the copy was cancelled. The file must stay open until then.
+     * Waits for the verification thread, which exits promptly if the copy was cancelled. The file must stay open until
+     * this method returns.
      */
     @Override
     public void close() {

@@ -26,14 +26,17 @@ final class EcDeletions {
     private final Predicate<VolumeId> hasPlainReplicas;
     private final Supplier<String> self;
 
-    /** Volumes that a master has confirmed to have no regular replicas. This cannot change while they are mounted. */
+    /**
+     * Volumes that a master has confirmed to have no regular (non-EC) replicas. This cannot change while their shards
+     * are mounted here.
+     */
     private final Set<VolumeId> sealed = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates the deleter.
      *
-     * @param hasPlainReplicas queries a master for whether the volume still has regular replicas; true if no master
-     *     responds
+     * @param hasPlainReplicas asks a master whether the volume still has regular (non-EC) replicas; returns true if no
+     *     master responds
      */
     EcDeletions(
             ShardCalls calls, ShardLocations locations, Predicate<VolumeId> hasPlainReplicas, Supplier<String> self) {
@@ -58,8 +61,8 @@ final class EcDeletions {
             sealed.add(id);
         }
         volume.delete(keyBits);
-        // Look up the holders only now, bypassing the cache: a server that joins after this lookup will find the
-        // deletion in the journal.
+        // Look up the shard holders after the local deletion, bypassing the cache: a server that joins after this
+        // lookup will find the deletion in the journal.
         Set<ServerAddress> others = others(locations.holdersNow(id));
         if (others.isEmpty()) return;
         try (ParallelCalls<ServerAddress> deletions = new ParallelCalls<>()) {
@@ -83,7 +86,10 @@ final class EcDeletions {
         }
     }
 
-    /** Invalidates the cached state, since the volume may be decoded before its shards return. */
+    /**
+     * Invalidates a volume's cached state, since the volume may be decoded into regular replicas before its shards are
+     * mounted here again.
+     */
     void forget(VolumeId volume) {
         sealed.remove(volume);
     }

@@ -64,8 +64,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gRPC calls for shards. Calls that read or write whole shards each run on a platform thread and are cancelled when
- * the client disconnects. Thread-safe.
+ * Handlers for the EC shard RPCs. Each call that reads or writes whole shards runs on a platform thread and is
+ * cancelled when the client disconnects. Thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Shard RPCs.
  */

@@ -53,7 +53,7 @@ final class EcScrub {
     /**
      * Verifies all live files.
      *
-     * @param source reads the shards; files with a missing part count as corrupt
+     * @param source reads the shards; a file that is partly stored in a missing shard counts as corrupt
      * @throws IOException if the index cannot be read or the scrub was cancelled
      */
     static Result run(EcVolume volume, ShardSource source, BooleanSupplier cancelled) throws IOException {

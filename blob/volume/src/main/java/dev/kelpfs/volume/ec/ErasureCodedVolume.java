@@ -37,8 +37,8 @@ public final class ErasureCodedVolume {
     }
 
     /**
-     * Handles the deletion of a file that was not found. If it is already deleted locally, the deletion is resent to
-     * the other servers, since the first attempt may have reached none of them. May block.
+     * Handles a delete request for a file that was not found. If the file is already deleted locally, the deletion is
+     * resent to the other servers, since the first attempt may not have reached them. May block.
      *
      * @throws IOException if too few servers recorded the deletion
      */

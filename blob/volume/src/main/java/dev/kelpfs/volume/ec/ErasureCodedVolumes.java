@@ -28,10 +28,10 @@ public final class ErasureCodedVolumes {
     private final IndexRecovery indexes;
 
     /**
-     * Creates the collection.
+     * Creates the volume registry.
      *
-     * @param hasPlainReplicas queries a master for whether the volume still has regular replicas; true if no master
-     *     responds
+     * @param hasPlainReplicas asks a master whether the volume still has regular (non-EC) replicas; returns true if no
+     *     master responds
      * @param self supplies the {@code host:port} under which the masters list this server
      * @param scrubBytesPerSecond the rate limit for verifying shard checksums; 0 for no limit
      */
@@ -85,7 +85,10 @@ public final class ErasureCodedVolumes {
         journals.forget(volume);
     }
 
-    /** Called when a master accepts this server, which may have missed deletions while disconnected. */
+    /**
+     * Resyncs the deletion journals. Called when a master accepts this server, because the server may have missed
+     * deletions while disconnected.
+     */
     public void reconnected() {
         journals.forgetAll();
     }

@@ -22,9 +22,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fetches deletions that this server missed while it was down, disconnected or held no shard of the volume. Each
- * volume's journal is synced with the other shard holders, and reads wait a bounded time for that. An unreachable
- * server may be the only one that knows of a deletion, so the sync is retried until it has been reached too or its
- * shards have been restored elsewhere. Thread-safe.
+ * volume's deletion journal is synced with the other shard holders, and reads wait a bounded time for the sync. An
+ * unreachable holder may be the only server that has recorded a deletion, so the sync is retried until that holder
+ * responds or its shards have been restored elsewhere. Thread-safe.
  */
 final class JournalSync {
     private static final Logger LOG = LoggerFactory.getLogger(JournalSync.class);
@@ -55,12 +55,12 @@ final class JournalSync {
         for (EcVolume volume : store.volumes()) startComparison(volume);
     }
 
-    /** Makes the next read resync one volume. A sync in progress continues until then. */
+    /** Makes the next read of the volume start a new sync. A sync in progress continues until it is replaced. */
     void forget(VolumeId volume) {
         runs.remove(volume);
     }
 
-    /** Returns whether the volume's first round has finished, so that reads need not wait. */
+    /** Returns whether the volume's first sync round has finished, so that reads need not wait. */
     boolean isDone(VolumeId volume) {
         CountDownLatch run = runs.get(volume);
         return run != null && run.getCount() == 0;
@@ -107,9 +107,9 @@ final class JournalSync {
     }
 
     /**
-     * Runs one round, fetching deletions from the servers that the masters currently list.
+     * Runs one sync round, fetching deletions from the servers that the masters currently list.
      *
-     * @param compared the servers already synced, to which this round adds
+     * @param compared the servers already synced; updated by this round
      * @return true if every shard has a holder and all holders are synced
      */
     private boolean compare(EcVolume volume, Set<ServerAddress> compared, Duration timeout) throws IOException {
@@ -119,8 +119,8 @@ final class JournalSync {
         boolean isListed = others.removeIf(server -> server.http().equals(self.get()));
         others.removeAll(compared);
         List<ServerAddress> responded = fetchDeletions(volume, others, timeout);
-        // Until the masters list this server it receives no new deletions, so all servers must be queried again after
-        // that.
+        // This server receives no new deletions until the masters list it as a shard holder, so all servers must be
+        // queried again once it is listed.
         if (!isListed) return false;
         compared.addAll(responded);
         return responded.size() == others.size()

@@ -11,8 +11,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls several servers concurrently, one virtual thread per call, and uses the first responses. Calls still running
- * are interrupted on close. Not thread-safe.
+ * Calls several servers concurrently, with one virtual thread per call, and collects the responses as they arrive.
+ * Calls still running are interrupted on close. Not thread-safe.
  *
  * @param <T> the response type
  */
@@ -21,7 +21,7 @@ final class ParallelCalls<T> implements AutoCloseable {
     private final Condition changed = lock.newCondition();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** Guarded by {@code lock}, as are all fields below. */
+    /** Successful responses, in arrival order. */
     @GuardedBy("lock")
     private final List<T> responses = new ArrayList<>();
 
@@ -116,7 +116,7 @@ final class ParallelCalls<T> implements AutoCloseable {
         }
     }
 
-    /** Returns why the other calls failed, for use in error messages. */
+    /** Returns a summary of the failed and timed-out calls, for use in error messages. */
     String failures() {
         lock.lock();
         try {

@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
 
 /** Reads files of erasure-coded volumes from other servers. */
 final class RemoteShardFiles {
-    /** Accepts any compaction revision. */
+    /** Revision value that matches any compaction revision. */
     private static final int ANY_REVISION = -1;
 
     private RemoteShardFiles() {}

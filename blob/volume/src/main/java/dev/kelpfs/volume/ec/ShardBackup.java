@@ -35,8 +35,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes erasure-coded volumes into regular copies for backup, one at a time, in a temporary directory. Needs space
- * for twice the data of the largest volume. Not thread-safe; methods block.
+ * Decodes erasure-coded volumes into regular volumes for backup, one at a time, in a temporary directory. Needs free
+ * space of twice the size of the largest volume. Not thread-safe; methods block.
  */
 public final class ShardBackup implements AutoCloseable {
     private static final int MAX_VOLUMES = 10;
@@ -73,26 +73,27 @@ public final class ShardBackup implements AutoCloseable {
     }
 
     /**
-     * The current state of an erasure-coded volume.
+     * The result of backing up an erasure-coded volume.
      *
-     * @param plain the unmounted files of an equivalent regular volume; empty if the encoder run matches the existing
-     *     copy or the volume has no live files
+     * @param plain the unmounted files of an equivalent regular volume; empty if the existing backup is from the same
+     *     encoding run or the volume has no live files
      * @param deletedKeys the keys deleted since the volume was encoded
      */
     public record Copy(Optional<VolumeFiles> plain, long[] deletedKeys) {}
 
     /**
-     * Copies a volume from its shards, rebuilding any lost ones from the rest.
+     * Copies a volume from its shards, reconstructing any lost shards.
      *
      * @param shards each server's shards, as a {@link ShardBits} mask
-     * @param knownRun the encoder run of the existing copy; 0 for none
+     * @param knownRun the encoding run of the existing backup; 0 if there is none
      * @throws IOException if too few shards are readable, or on a disk error
      */
     public Copy copy(VolumeName name, Map<ServerAddress, Integer> shards, long knownRun) throws IOException {
         try {
             return decode(name, shards, knownRun);
         } finally {
-            // Also on failure: while servers are down, the leftover shards of all volumes would fill the disk.
+            // Remove the shards on failure too; otherwise, while servers are down, the leftover shards of all volumes
+            // would fill the disk.
             store.shards().remove(name, -1);
         }
     }

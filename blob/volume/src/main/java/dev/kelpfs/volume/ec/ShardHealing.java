@@ -48,8 +48,8 @@ final class ShardHealing {
     private final long bytesPerSecond;
 
     /**
-     * Bit masks of the shards in which reads have found corruption since the last check began. A volume is present
-     * while a thread is checking it. Guarded by its own monitor.
+     * For each volume, a bit mask of the shards in which reads have found corruption since the last check began. A
+     * volume has an entry while a thread is checking it.
      */
     @GuardedBy("suspects")
     private final Map<VolumeId, Integer> suspects = new HashMap<>();
@@ -112,7 +112,10 @@ final class ShardHealing {
         return new Result(broken, details);
     }
 
-    /** Other shards may be corrupt too, so try different combinations until the checksum matches. */
+    /**
+     * Reconstructs a corrupt block. Other shards may be corrupt too, so different shard combinations are tried until
+     * the checksum matches.
+     */
     private boolean restore(EcVolume volume, ShardCheck check, CorruptBlock block) throws IOException {
         ByteBuffer content = ByteBuffer.allocate(block.bytes());
         for (int excluded = -1; excluded < volume.parameters().ratio().total(); excluded++) {
@@ -162,7 +165,10 @@ final class ShardHealing {
         }
     }
 
-    /** Returns the shards to check next. If there are none, the next corrupt read starts a new thread. */
+    /**
+     * Returns and clears the mask of shards to check next. If the mask is empty, the volume's entry is removed so that
+     * the next corrupt read starts a new thread.
+     */
     private int takeSuspects(VolumeId volume) {
         synchronized (suspects) {
             int shards = suspects.getOrDefault(volume, 0);

@@ -18,12 +18,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Caches which servers hold which shards. Entries are refreshed in the background after a few seconds, so that reads do
- * not wait for a slow master. A read from the wrong server fails harmlessly. Thread-safe.
+ * not wait for a slow master. Stale entries are harmless: a read from the wrong server simply fails. Thread-safe.
  */
 public final class ShardLocations {
     private static final Logger LOG = LoggerFactory.getLogger(ShardLocations.class);
     private static final Duration REFRESH_AGE = Duration.ofSeconds(10);
-    /** Older entries must be refreshed before use, to avoid waiting on servers that have since gone down. */
+    /**
+     * Maximum age of a usable entry. Older entries are refreshed synchronously, to avoid waiting on servers that have
+     * since gone down.
+     */
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
     /** Minimum interval between lookups triggered by slow servers or missing shards. */
     private static final Duration SUSPECT_REFRESH_INTERVAL = Duration.ofSeconds(1);
@@ -97,7 +100,10 @@ public final class ShardLocations {
             return query(before);
         }
 
-        /** Queries the masters. Threads waiting behind the same in-flight lookup share the next one. */
+        /**
+         * Performs a lookup that starts after this call. Threads that arrive during an in-flight lookup are coalesced
+         * into a single follow-up lookup.
+         */
         Map<Integer, List<ServerAddress>> lookUpNow() {
             long earlier = lookupsStarted.get();
             synchronized (this) {
@@ -108,7 +114,7 @@ public final class ShardLocations {
             }
         }
 
-        /** Queries the masters, unless another thread has done so since the given holders were returned. */
+        /** Queries the masters, unless another thread has already replaced the stale holders. */
         synchronized Map<Integer, List<ServerAddress>> lookUpInsteadOf(Map<Integer, List<ServerAddress>> stale)
                 throws InterruptedException {
             Found before = found;
@@ -129,8 +135,8 @@ public final class ShardLocations {
     }
 
     /**
-     * Returns the servers by shard number, possibly including this one. Waits for a master only if there is no entry
-     * from the last minute.
+     * Returns the shard holders by shard number, possibly including this server. Blocks on a master lookup only if no
+     * entry was cached in the last minute.
      */
     Map<Integer, List<ServerAddress>> holders(VolumeId volume) {
         return cache.computeIfAbsent(volume, CacheEntry::new).holders();
@@ -142,8 +148,8 @@ public final class ShardLocations {
     }
 
     /**
-     * Returns fresh holders after a read using the cached ones has failed. Waits briefly if those were only just looked
-     * up, for example during a server restart.
+     * Returns fresh shard holders after a read using the cached holders has failed. Backs off briefly if the cached
+     * entry is very recent, for example during a server restart.
      *
      * @param stale the result of {@link #holders} that the read used
      */

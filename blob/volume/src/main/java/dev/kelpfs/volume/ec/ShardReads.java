@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads byte ranges of shards, trying the local disks first, then a server that holds the shard, then reconstruction
- * from the same range of other shards as soon as enough have arrived. Does not wait for slow servers. If everything
- * fails, the shard locations are refreshed. Thread-safe; methods block.
+ * Reads byte ranges of shards. Tries the local disks first, then a server that holds the shard, and finally
+ * reconstructs the range from other shards. Reconstruction starts as soon as enough shards have responded, so slow
+ * servers do not delay it. If all of these fail, the shard locations are refreshed. Thread-safe; methods block.
  */
 final class ShardReads {
     private static final Logger LOG = LoggerFactory.getLogger(ShardReads.class);
@@ -195,7 +195,7 @@ final class ShardReads {
         return computed;
     }
 
-    /** Filters out this server, whose disks have already been tried. */
+    /** Returns the shard holders excluding this server, whose disks have already been tried. */
     private Map<Integer, List<ServerAddress>> others(Map<Integer, List<ServerAddress>> holders) {
         String own = self.get();
         Map<Integer, List<ServerAddress>> others = new HashMap<>();

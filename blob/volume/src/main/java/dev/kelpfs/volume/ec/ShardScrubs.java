@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /**
- * Scrubs erasure-coded volumes at the requested depth. Corrupt shards identified by checksum are repaired, and reported
- * as broken only if that fails. Thread-safe.
+ * Scrubs erasure-coded volumes at the requested depth. Shards that fail checksum verification are repaired, and are
+ * reported as broken only if the repair fails. Thread-safe.
  *
  * <p>Source: docs/protocol/erasure-coding.md, Scrub.
  */

@@ -11,7 +11,7 @@ import java.nio.ByteBuffer;
 /**
  * A record's data, read into memory and verified. Owns the buffer.
  *
- * @param onClose run when this is closed
+ * @param onClose callback run on close
  */
 record BufferedData(NeedleMetadata metadata, ByteBuf data, Runnable onClose) implements NeedleContent {
     BufferedData(NeedleMetadata metadata, ByteBuf data) {

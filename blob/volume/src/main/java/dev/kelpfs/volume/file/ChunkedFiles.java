@@ -165,7 +165,8 @@ final class ChunkedFiles {
     private ContentSource openLocal(Volume volume, FileId id, ChunkManifest.Chunk chunk, ManifestPath path)
             throws IOException, InterruptedException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) {
-            // Another replica may have the chunk, if a write failed only on this server or happened while it was down.
+            // Another replica may have the chunk if the write failed only on this server or happened while this server
+            // was down.
             if (volume.placement().replicaCount() > 1) return new PeerChunk(peers, id, chunk.bytes(), path);
             throw missing(id);
         }

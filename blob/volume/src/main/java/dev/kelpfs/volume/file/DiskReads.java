@@ -17,14 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads small records that are not in the page cache on behalf of event loops, which must not wait for a disk.
  *
- * <p>A non-blocking read that would block still triggers read-ahead in the kernel (Linux 5.10 and later). The event
- * loop therefore retries such reads at the end of its iteration, by which time, under load, the disk has delivered some
- * of them. The rest are handed to the disk's threads in small batches: while a thread waits for the first read, the
- * kernel fetches the others, and only one thread has to be woken. Each request resumes on its event loop as soon as its
- * record has been read.
+ * <p>A non-blocking read that misses the page cache still triggers read-ahead in the kernel (Linux 5.10 and later). The
+ * event loop therefore retries such reads at the end of its iteration; under load, some have completed by then. The
+ * remaining reads are handed to the disk's thread pool in small batches: while a thread waits for the first read, the
+ * kernel prefetches the others, and only one thread has to be woken. Each request resumes on its event loop as soon as
+ * its record has been read.
  */
 final class DiskReads {
-    /** Maximum number of reads per thread; more would delay each other on kernels without that read-ahead. */
+    /**
+     * Maximum number of reads per batch. In larger batches, reads would delay each other on kernels that do not
+     * prefetch them.
+     */
     private static final int MAX_BATCH = 4;
 
     /** Reads that would have blocked in the current iteration of this event loop. */
@@ -34,9 +37,9 @@ final class DiskReads {
      * A record read that would have blocked.
      *
      * @param disk the disk's thread pool
-     * @param record the buffer; {@code then} takes ownership of it and of the needle
-     * @param target the remainder of the buffer, as left by {@link FoundNeedle#readNow}
-     * @param then called on the event loop when the record is complete or the read has failed
+     * @param record the destination buffer; {@code callback} takes ownership of the buffer and the needle
+     * @param target the unfilled part of the buffer, as left by {@link FoundNeedle#readNow}
+     * @param callback called on the event loop when the record is complete or the read has failed
      */
     record PendingRead(
             Exchange exchange,
@@ -54,7 +57,7 @@ final class DiskReads {
             return finishAfter(() -> needle.readNow(target));
         }
 
-        /** Reads the remainder on a disk thread. */
+        /** Reads the rest of the record, blocking the calling disk thread. */
         private void await() {
             finishAfter(() -> {
                 needle.read(target);
@@ -113,7 +116,7 @@ final class DiskReads {
     }
 
     private static void endOfIteration(List<PendingRead> reads) {
-        // A lone read was tried only just now, so a retry would fail again.
+        // Skip the retry for a single read: it was attempted only moments ago and would miss the page cache again.
         if (reads.size() > 1) reads.removeIf(PendingRead::retryNow);
         int from = 0;
         for (int to = 1; to <= reads.size(); to++) {

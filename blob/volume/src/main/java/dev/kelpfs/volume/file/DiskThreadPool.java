@@ -9,8 +9,8 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Runs blocking disk operations for virtual threads on one disk's platform threads, because a virtual thread that reads
- * a file blocks its carrier thread.
+ * Offloads blocking disk operations from virtual threads to one disk's platform threads, because file I/O on a virtual
+ * thread blocks its carrier thread.
  */
 record DiskThreadPool(Executor threads) {
     /**

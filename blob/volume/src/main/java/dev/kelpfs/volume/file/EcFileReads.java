@@ -116,14 +116,15 @@ final class EcFileReads {
         boolean limited = limiter.isLimited();
         long bytes = needle.bodyBytes();
         if (limited) limiter.acquire(bytes, request::isAbandoned);
-        // When a limit applies, stream the response so that its completion can be observed.
+        // With a download limit, always stream the response, so that the reserved bytes can be released when it
+        // completes.
         int wholeBytes = limited ? 0 : NeedleReads.WHOLE_RECORD_BYTES;
         return responses.respond(request, readRequest, RecordReads.open(needle, wholeBytes, INLINE, buffers, () -> {
             if (limited) limiter.release(bytes);
         }));
     }
 
-    /** Records the deletion locally too and responds with 404. */
+    /** Records locally a deletion reported by another server, and responds with 404. */
     private Response deleted(ReadRequest readRequest, ErasureCodedVolume volume) {
         try {
             volume.local().delete(readRequest.id().key().bits());

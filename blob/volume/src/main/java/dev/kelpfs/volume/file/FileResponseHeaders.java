@@ -50,7 +50,10 @@ final class FileResponseHeaders {
         return response.header(ETAG, tag);
     }
 
-    /** Tells caches that clients that accept gzip get a different representation. */
+    /**
+     * Adds {@code Vary: Accept-Encoding} for compressed files, since clients that accept gzip get a different
+     * representation.
+     */
     private static void addVary(Response response, NeedleMetadata record) {
         if (record.isCompressed()) response.header(VARY, ACCEPT_ENCODING);
     }

@@ -81,7 +81,7 @@ final class FileResponses {
                 || imageFormat(readRequest, record.name()).isPresent()) {
             return Optional.empty();
         }
-        // The buffer also holds the record's name fields, so keep it until the headers are set.
+        // The buffer also backs the record's metadata fields, so keep it until the headers are set.
         boolean isKept = false;
         try {
             Request request = exchange.request();
@@ -187,7 +187,7 @@ final class FileResponses {
         }
         boolean gzipped = record.isCompressed() && Gzip.isAcceptedBy(request);
         Optional<Response> unchanged = notModified(request, record, gzipped);
-        // A client that has the other representation of this version needs no data either.
+        // Also return 304 if the client has cached the other encoding (gzip or identity) of this version.
         return unchanged.isPresent() || !record.isCompressed() ? unchanged : notModified(request, record, !gzipped);
     }
 
@@ -215,7 +215,7 @@ final class FileResponses {
 
     /**
      * Returns the ETag. The uncompressed representation uses the ETag returned for the upload; the gzip representation
-     * has different bytes and therefore its own.
+     * has different bytes and therefore a distinct ETag.
      */
     private static String tag(NeedleMetadata record, boolean gzipped) {
         return "\"" + record.etag() + (gzipped ? "-gzip\"" : "\"");

@@ -101,7 +101,10 @@ public final class FileRoutes {
                 });
     }
 
-    /** Handles OPTIONS, which other Kelp servers use to negotiate replicating small files as messages. */
+    /**
+     * Handles OPTIONS, which other Kelp servers use to upgrade the connection to the message protocol for replicating
+     * small files.
+     */
     private void adminOptions(Exchange exchange) {
         Request request = exchange.request();
         boolean requestsUpgrade =
@@ -115,7 +118,10 @@ public final class FileRoutes {
         else options(exchange, "PUT, POST, GET, DELETE, OPTIONS");
     }
 
-    /** Checks the white list for every message, because it may change while the connection is open. */
+    /**
+     * Returns the handler for replica writes from a peer. The white list is checked for every message, because it may
+     * change while the connection is open.
+     */
     private MessageHandler replicasFrom(InetAddress peer) {
         return (content, sender) -> {
             if (whiteList.admits(peer)) replicas.handle(content, sender);
@@ -128,7 +134,10 @@ public final class FileRoutes {
         return inProcess;
     }
 
-    /** Returns the file read handler, for use by routes that hide their own path. */
+    /**
+     * Returns the file read handler. It is also the fallback for the path of the status page when that page is
+     * disabled.
+     */
     public EventLoopHandler reads() {
         return reads;
     }

@@ -65,7 +65,7 @@ public record FileServices(
     /**
      * Access to the other volume servers.
      *
-     * @param locations locates their volumes
+     * @param locations looks up volume locations
      * @param replicas propagates changes to the other replicas of this server's volumes
      * @param peers the HTTP client
      * @param chunkHolders reads and deletes remote chunks
@@ -73,7 +73,7 @@ public record FileServices(
     public record Cluster(ReplicaLocator locations, Replicator replicas, PeerClient peers, PeerChunks chunkHolders) {}
 
     /**
-     * Content processing between client and disk.
+     * Services that process file content on upload and download.
      *
      * @param manifests the memory budget for chunk manifests
      * @param images transforms images

@@ -87,7 +87,10 @@ record FileUrl(String volumeText, String keyText, String extension, String name)
         return dot < 0 || !name.isEmpty() ? "" : storedName.substring(dot).toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the file id that a token must contain: both parts as they appear in the URL, without the delta. */
+    /**
+     * Returns the file id that a token must contain: the volume id and key exactly as they appear in the URL, without
+     * the {@code _delta} suffix.
+     */
     String tokenSubject() {
         int underscore = keyText.lastIndexOf('_');
         return volumeText + "," + (underscore > 0 ? keyText.substring(0, underscore) : keyText);

@@ -80,16 +80,16 @@ public final class InProcessFiles {
      * A file to store.
      *
      * @param data must not be modified until it has been stored
-     * @param gzipped whether the data is gzip-compressed and is inflated for readers
+     * @param gzipped whether the data is gzip-compressed and must be decompressed for readers
      * @param synced whether all replicas must be synced to disk before the write is acknowledged
-     * @param token the token for the other replicas' servers; empty for none
+     * @param token the write token to send to the other replicas; empty for none
      */
     public record NewFile(FileId id, byte[] data, boolean gzipped, boolean synced, String token) {}
 
     /**
      * Stores a file locally and on its volume's other replicas. Intended for virtual threads.
      *
-     * @throws IOException if any replica rejected it or failed; some may still have stored it
+     * @throws IOException if any replica rejected the write or failed; other replicas may still have stored the file
      */
     public void store(NewFile file) throws IOException, InterruptedException {
         long startNanos = ticker.nanos();
@@ -128,7 +128,8 @@ public final class InProcessFiles {
             return;
         }
         List<String> peers = replicas.peers(volume);
-        // With replication, all servers sync concurrently after the write has been sent.
+        // Skip the fsync here: with replication, all servers fsync in parallel after the write has been sent to the
+        // peers.
         AppendResult stored = appender.appendPreferInline(volume, id, record, Durability.PROCESS_DEATH);
         replicas.sendAndWait(volume, id, replicaWrite(file, record), stored, peers);
     }
@@ -152,8 +153,9 @@ public final class InProcessFiles {
     /**
      * Reads a small file on a request's event loop.
      *
-     * @param then takes ownership of the data and builds the response, or returns empty to defer to {@code otherwise}
-     * @param otherwise handles the request if the data is not readily available locally
+     * @param responder takes ownership of the data and builds the response, or returns empty to defer to
+     *     {@code fallback}
+     * @param fallback handles the request if the data is not readily available locally
      */
     public void read(
             Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> then, BlockingHandler otherwise) {
@@ -187,7 +189,7 @@ public final class InProcessFiles {
         });
     }
 
-    /** Returns the decompressed data, or empty if decompressing it would take too long. */
+    /** Returns the decompressed data, or empty if it is too large to decompress on the event loop. */
     private static Optional<ByteBuf> plain(Exchange exchange, NeedleMetadata record, ByteBuf data) {
         if (!record.isCompressed() || !Gzip.hasMagic(data.nioBuffer())) return Optional.of(data);
         Optional<ByteBuf> plain = SmallGzip.inflate(data, exchange.allocator());
@@ -196,8 +198,8 @@ public final class InProcessFiles {
     }
 
     /**
-     * Opens a file; may block. Returns empty if this server cannot serve it, including when it has too many downloads
-     * in flight.
+     * Opens a file; may block. Returns empty if this server cannot serve the file, for example because too many
+     * downloads are in flight.
      *
      * @param bytes how many bytes will be read, counted against the concurrent download limit
      */
@@ -223,7 +225,7 @@ public final class InProcessFiles {
      * Deletes a file. Intended for virtual threads.
      *
      * @return false if nothing was deleted and the caller must go through the cluster, because this server does not
-     *     have the file or it is replicated
+     *     have the file or the volume is replicated
      */
     public boolean delete(FileId id) throws IOException {
         Optional<Volume> volume = store.volume(id.volume());

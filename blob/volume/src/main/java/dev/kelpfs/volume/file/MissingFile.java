@@ -4,8 +4,8 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.Response;
 
 /**
- * The response to a read of a file that is not in its volume. A wrong cookie gets the same response, so that keys
- * cannot be discovered by probing. A volume on another server gets a different one (see {@link RemoteReads}).
+ * The 404 response for a file that is not in its volume. A wrong cookie gets the same response, so that keys cannot be
+ * discovered by probing. Reads of volumes on other servers are handled separately (see {@link RemoteReads}).
  */
 final class MissingFile {
     private MissingFile() {}

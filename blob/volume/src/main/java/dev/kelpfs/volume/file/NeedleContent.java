@@ -18,7 +18,7 @@ interface NeedleContent extends ContentSource {
 
     /**
      * Opens a stream over the data, starting at an offset. May be called repeatedly; the streams are valid until this
-     * is closed.
+     * content is closed.
      */
     InputStream open(long from);
 
@@ -36,7 +36,7 @@ interface NeedleContent extends ContentSource {
     }
 
     /**
-     * Verifies the data's checksum, unless that was done when it was read.
+     * Verifies the data's checksum, unless it was already verified when the record was read.
      *
      * @throws CorruptDataException on a checksum mismatch
      */

@@ -98,7 +98,7 @@ final class NeedleDeletes implements BlockingHandler {
         return switch (result) {
             case ForwardedChanges.Result.Responded(var response) -> ProxiedRead.relay(response);
             case ForwardedChanges.Result.NotFound _ -> notFound(request);
-            // Not 404, which a client would interpret as the file being deleted.
+            // Do not return 404, which a client would take to mean that the file is gone.
             case ForwardedChanges.Result.Unreachable(var reason) -> {
                 if (isStandalone) yield notFound(request);
                 throw new HttpException(503, reason + "; nothing was deleted");
@@ -147,7 +147,7 @@ final class NeedleDeletes implements BlockingHandler {
         return wholeBytes.isPresent() ? new Deletion(deletion.status, wholeBytes.getAsLong()) : deletion;
     }
 
-    /** Deletes a file from an erasure-coded volume, which propagates the deletion to the other servers itself. */
+    /** Deletes a file from an erasure-coded volume. The volume propagates the deletion to the other shard holders. */
     private Deletion deleteErasureCoded(Request request, ErasureCodedVolume volume, FileId id, ManifestPath path)
             throws InterruptedException {
         try {
@@ -176,8 +176,8 @@ final class NeedleDeletes implements BlockingHandler {
     /**
      * Deletes a manifest's chunks before the manifest itself is deleted.
      *
-     * @return the size given in the manifest, or empty if the file is flagged as a manifest but is not one and so has
-     *     no chunks; SeaweedFS servers store such files
+     * @return the file size given in the manifest, or empty if the file is flagged as a manifest but cannot be parsed
+     *     as such; SeaweedFS servers accept such files
      */
     private OptionalLong deleteChunks(Request request, FileId id, ManifestPath path, ManifestRead read)
             throws InterruptedException {
@@ -296,7 +296,7 @@ final class NeedleDeletes implements BlockingHandler {
     /**
      * Deletes the file on the other replicas.
      *
-     * @return the body size of the record deleted there, or 0 if there was none
+     * @return the body size of the deleted record, or 0 if no replica had the file
      */
     private long deleteOnPeers(Volume volume, PeerDelete peerDelete, List<String> peers) {
         if (peers.isEmpty()) return 0;

@@ -24,8 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles GET and HEAD for a file. A record of up to {@value #WHOLE_RECORD_BYTES} bytes is read in one piece, on the
- * event loop if it is in the page cache and on a disk thread otherwise. Larger records are streamed by a virtual
+ * Handles GET and HEAD for a file. A record of up to {@value #MAX_BUFFERED_RECORD_BYTES} bytes is read in one piece, on
+ * the event loop if it is in the page cache and on a disk thread otherwise. Larger records are streamed by a virtual
  * thread. Called on event loops and safe to share between them.
  *
  * <p>Source: docs/protocol/volume-server.md, Reading a file, In-flight limits. Requests that would be rejected anyway
@@ -35,7 +35,10 @@ final class NeedleReads implements EventLoopHandler {
     /** Records up to this size are held in memory while they are sent. */
     static final int WHOLE_RECORD_BYTES = 128 << 10;
 
-    /** The lower limit that applies when many clients are reading their responses slowly. */
+    /**
+     * Replaces {@link #MAX_BUFFERED_RECORD_BYTES} as the in-memory limit when many clients are reading their responses
+     * slowly.
+     */
     private static final int SMALL_RECORD_BYTES = 16 << 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(NeedleReads.class);
@@ -145,8 +148,9 @@ final class NeedleReads implements EventLoopHandler {
     }
 
     /**
-     * Reads subject to the concurrent download limit. Above the limit, the read is forwarded to another replica if
-     * possible and waits otherwise. The response is streamed so that its completion can be observed.
+     * Serves a read subject to the concurrent download limit. Above the limit, the read is forwarded to another replica
+     * if possible and waits otherwise. The response is always streamed, so that the reserved bytes can be released when
+     * it completes.
      */
     private Response readLimited(Exchange exchange, PlainRead plain) throws InterruptedException {
         Request request = exchange.request();

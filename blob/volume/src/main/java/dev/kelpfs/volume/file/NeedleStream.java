@@ -15,9 +15,9 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of a record too large to hold in memory, read in pieces as it is sent. When the whole record is sent, its
- * checksum is computed along the way. On a mismatch, the last piece is withheld and the connection is closed, so that a
- * client never mistakes corrupt data for a complete response.
+ * Streams the data of a record that is too large to hold in memory. When the whole record is sent, its checksum is
+ * computed on the fly. On a mismatch, the last piece is withheld and the connection is closed, so that a client never
+ * mistakes corrupt data for a complete response.
  */
 final class NeedleStream implements NeedleContent {
     private static final int PIECE_BYTES = 256 << 10;
@@ -37,7 +37,7 @@ final class NeedleStream implements NeedleContent {
     private final Runnable onClose;
 
     /**
-     * The needle's reference count: one for this object until it is closed, plus one for each piece that the kernel has
+     * The needle's reference count: one for this stream until it is closed, plus one for each piece that the kernel has
      * not yet sent.
      */
     private final AtomicInteger refCount = new AtomicInteger(1);
@@ -123,7 +123,7 @@ final class NeedleStream implements NeedleContent {
         }
     }
 
-    /** A piece to be sent by the kernel. */
+    /** A range of the record's data to be sent with {@code sendfile}. */
     private final class Piece implements FileBytes {
         private final long start;
         private final int count;

@@ -117,7 +117,8 @@ final class NeedleUpload {
                 .ttl(query.ttl())
                 .compressed(ready.compressed())
                 .manifest(query.manifest());
-        // The forwarding server has already acknowledged the upload, so drop any pairs that cannot be stored.
+        // The forwarding server has already accepted the upload, so drop metadata pairs that cannot be stored instead
+        // of failing.
         byte[] pairs = query.replicate() ? UserMetadata.encode(metadata) : UserMetadata.encodeAll(metadata);
         if (pairs.length > 0) draft.pairs(pairs);
         if (!query.hasTime()) draft.keepingStoredTime();

@@ -46,7 +46,7 @@ final class NeedleWrites implements EventLoopHandler {
     /** Maximum size of a form, excluding the file itself. */
     private static final long MAX_FORM_OVERHEAD_BYTES = 1 << 20;
 
-    /** Reciprocal of the fraction of body memory that is reserved for replica writes from other servers. */
+    /** A quarter of the body memory is reserved for replica writes from other servers. */
     private static final int REPLICA_MEMORY_FRACTION = 4;
 
     private static final Duration MAX_MEMORY_WAIT = Duration.ofSeconds(10);
@@ -211,7 +211,8 @@ final class NeedleWrites implements EventLoopHandler {
 
         @Override
         public boolean acceptsUnchanged() {
-            // Peers need the name and timestamps of the stored record, so it has to be read if there are any.
+            // With replicas, an unchanged record has to be read on the blocking path, because the peers need its stored
+            // name and timestamps.
             return peers.isEmpty();
         }
 

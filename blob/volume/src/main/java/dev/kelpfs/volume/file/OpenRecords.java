@@ -107,14 +107,14 @@ final class OpenRecords {
         }
     }
 
-    /** Returns whether the record belongs to this file id and holds its data directly. */
+    /** Returns whether the record matches the file id's cookie, has not expired and is not a chunk manifest. */
     boolean isServable(NeedleMetadata record, FileId id) {
         return record.hasCookie(id.cookie()) && !record.isManifest() && !record.isExpired(EpochNanos.now(clock));
     }
 
     /**
-     * Returns whether the file exists and holds its data directly, so that deleting it leaves no orphans. Reads the
-     * record.
+     * Returns whether the file exists and is not a chunk manifest, so that deleting it leaves no orphaned chunks. Reads
+     * the record.
      */
     boolean isDeletable(Volume volume, FileId id) throws IOException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return false;

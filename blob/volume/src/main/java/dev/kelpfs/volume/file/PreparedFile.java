@@ -34,7 +34,8 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
         implements AutoCloseable {
     private static final int COPY_BYTES = 16 << 10;
     /**
-     * Smaller files are never compressed: that would save less than a disk page and take as long as storing the file.
+     * Minimum size for compression. Compressing a smaller file would save less than a disk page and take as long as
+     * storing it.
      */
     private static final int MIN_COMPRESS_BYTES = 2 << 10;
 
@@ -44,7 +45,7 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
     }
 
     /**
-     * Prepares a file if that takes only microseconds and can therefore run on an event loop.
+     * Prepares a file if the work takes only microseconds and can therefore run on an event loop.
      *
      * @return empty if {@link #of} is required: for large files that need compressing or inflating, and for images that
      *     need rotating

@@ -72,7 +72,7 @@ final class ProxiedRead {
         return Optional.empty();
     }
 
-    /** Converts another server's response to a forwarded write into a response for the client. */
+    /** Converts a peer's response to a forwarded write into a response for the client. */
     static Response relay(PeerOutcome.Responded peerResponse) {
         Response response = Response.of(peerResponse.status());
         for (Map.Entry<String, String> header : peerResponse.headers()) {

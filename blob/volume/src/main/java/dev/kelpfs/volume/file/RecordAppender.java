@@ -19,8 +19,8 @@ import java.io.IOException;
 final class RecordAppender {
     /**
      * Time limit for retrying on the event loop. The volume lock is usually released by the time the loop has served
-     * other connections or the lock holder has been rescheduled, so retrying is cheaper than a thread handoff. Only a
-     * slow disk keeps the lock held longer.
+     * other connections or the lock holder has been rescheduled, so retrying is cheaper than a thread handoff. The lock
+     * is held longer only when the disk is slow.
      */
     private static final long MAX_LOOP_NANOS = 5_000_000;
 
@@ -59,7 +59,7 @@ final class RecordAppender {
         /**
          * Called when the write succeeds.
          *
-         * @param result stored or unchanged
+         * @param result either {@code Stored} or {@code Unchanged}
          */
         void stored(AppendResult result);
 

@@ -14,8 +14,8 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 
 /**
- * Reads small records whole on behalf of event loops: inline if the record is in the page cache, otherwise on a disk
- * thread. May be called from any event loop.
+ * Reads small records into a single buffer on behalf of event loops: inline if the record is in the page cache,
+ * otherwise on a disk thread. May be called from any event loop.
  */
 final class RecordReads {
     private final Store store;
@@ -99,7 +99,7 @@ final class RecordReads {
      * Opens the data of a record for a thread that may block.
      *
      * @param needle closed along with the content, or on failure
-     * @param wholeBytes records up to this size are read eagerly; larger ones are streamed
+     * @param maxBufferedBytes records up to this size are read eagerly; larger ones are streamed
      * @param onClose runs once, when the content is closed or on failure
      */
     static NeedleContent open(

@@ -19,7 +19,7 @@ final class RedactedErrors {
      * @param directories the data and index directories
      */
     RedactedErrors(Collection<Path> directories) {
-        // Longest first, because one directory may contain another.
+        // Match the longest paths first, because one directory may contain another.
         String names = directories.stream()
                 .map(Path::toString)
                 .sorted(Comparator.comparingInt(String::length).reversed())

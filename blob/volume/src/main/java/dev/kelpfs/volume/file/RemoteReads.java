@@ -91,8 +91,8 @@ final class RemoteReads {
 
     private Response respond(Request request, VolumeId volume) throws InterruptedException {
         LocationResult located = locations.locate(volume);
-        // Do not return 404, which a client would interpret as a deleted file. Without masters 404 is correct, since no
-        // other server can have the volume.
+        // A failed lookup must not return 404, which a client would interpret as a deleted file. A standalone server
+        // does return 404, since no other server can have the volume.
         if (located instanceof LocationResult.Unknown(var reason) && locations != ReplicaLocator.WITHOUT_MASTER) {
             throw new HttpException(
                     503, "volume " + volume + " is not on this server, and its location lookup failed: " + reason);

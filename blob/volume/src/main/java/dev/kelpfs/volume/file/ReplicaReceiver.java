@@ -180,8 +180,8 @@ final class ReplicaReceiver implements MessageHandler {
         }
 
         /**
-         * Returns false if the connection was lost, in which case the sender resends the file. The file may have been
-         * deleted in the meantime, and this write must not resurrect it.
+         * Returns whether the sender is still connected, and releases the write if not. A disconnected sender resends
+         * the file; the file may then be deleted, and this stale write must not resurrect it.
          */
         private boolean isSenderConnected() {
             if (!sender.isClosed()) return true;

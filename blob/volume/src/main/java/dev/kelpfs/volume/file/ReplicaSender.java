@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Replicates an upload to the other servers that host its volume. If the data was already stored, for example on a
- * client retry, they receive the name and timestamps of the stored record so that all replicas converge.
+ * client retry, the peers receive the name and timestamps of the stored record so that all replicas converge.
  *
  * <p>Source: docs/protocol/volume-server.md, Replication.
  */
@@ -54,8 +54,7 @@ final class ReplicaSender {
     /**
      * Returns the servers hosting the other replicas. May block.
      *
-     * @throws HttpException 500 if there are fewer than the volume's replication requires, in which case the upload
-     *     must not be stored
+     * @throws HttpException 500 if the volume is under-replicated, in which case the upload must not be stored
      */
     List<String> peers(Volume volume) {
         return require(replicas.peers(volume.id(), volume.placement().replicaCount()));
@@ -104,7 +103,8 @@ final class ReplicaSender {
         try {
             if (write.fsync()) volume.sync();
         } finally {
-            // The data is still being sent to the peers, even if the sync failed.
+            // Wait for replication to finish even if the sync failed, because the data is still being sent to the
+            // peers.
             outcome.join();
         }
         metrics.replicatedWrite(ticker.nanos() - start);
@@ -146,8 +146,8 @@ final class ReplicaSender {
     }
 
     /**
-     * Builds the write from the stored record with the same data. If the key has since been overwritten, that writer
-     * replicates the new record and this upload is sent unchanged.
+     * Builds the replica write from the metadata of the identical record that is already stored. If the key has since
+     * been overwritten, the newer write replicates its own record, and this upload is sent unchanged.
      */
     private ReplicaWrite storedWrite(Volume volume, FileId id, ReplicaWrite fresh) throws IOException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return fresh;

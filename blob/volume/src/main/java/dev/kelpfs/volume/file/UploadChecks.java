@@ -108,9 +108,9 @@ final class UploadChecks {
     }
 
     /**
-     * Validates an empty upload, which is stored without metadata or TTL.
+     * Validates an empty upload. Empty files are stored without metadata or TTL.
      *
-     * @throws HttpException 400 if it has metadata or its own TTL
+     * @throws HttpException 400 if the upload has metadata or a per-file TTL
      */
     static void checkEmpty(NeedleUpload upload) {
         if (upload.hasMetadata()) {

@@ -21,7 +21,7 @@ final class UploadResponses {
     /**
      * Builds the response for an append result.
      *
-     * @param result stored or unchanged
+     * @param result either {@code Stored} or {@code Unchanged}
      */
     static Response of(NeedleUpload upload, AppendResult result) {
         return switch (result) {

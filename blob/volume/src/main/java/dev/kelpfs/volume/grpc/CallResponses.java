@@ -27,8 +27,8 @@ public final class CallResponses {
     }
 
     /**
-     * Like {@link #failed}, for a volume that is not mounted on this server. The message follows SeaweedFS's for the
-     * same call.
+     * Like {@link #failed}, for a volume that is not mounted on this server. The message should match what SeaweedFS
+     * returns for the same call.
      */
     public static StatusException volumeNotFound(String message) {
         return ErrorCode.VOLUME_NOT_FOUND.asException(Status.UNKNOWN.withDescription(message));
@@ -62,7 +62,7 @@ public final class CallResponses {
                     Status.CANCELLED.withDescription(gone.getMessage()).asException());
         } catch (IOException disk) {
             LOG.error("gRPC call failed with an I/O error: {}", disk.getMessage());
-            // If a call to another server caused the failure, its code is passed on.
+            // If a call to another server caused the failure, propagate that call's error code.
             return Optional.of(
                     ErrorCode.of(disk).asException(Status.UNKNOWN.withDescription(String.valueOf(disk.getMessage()))));
         } catch (Exception bug) {

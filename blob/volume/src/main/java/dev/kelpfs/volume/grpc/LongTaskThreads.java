@@ -20,7 +20,7 @@ public final class LongTaskThreads {
     /**
      * Creates a task runner.
      *
-     * @param taskName plural name of the tasks, used in messages
+     * @param taskName subject and verb for the rejection message, such as {@code "vacuum steps are"}
      */
     public LongTaskThreads(String taskName, int maxConcurrent) {
         this.taskName = taskName;

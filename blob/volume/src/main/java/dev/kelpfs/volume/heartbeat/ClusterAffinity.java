@@ -4,10 +4,10 @@ import dev.kelpfs.core.ServerAddress;
 import java.time.Duration;
 
 /**
- * The cluster this server belongs to, and the rule for switching clusters. The server follows another cluster's leader
- * only if that master was configured at startup and no master of its own cluster has responded for {@link #TIMEOUT}. An
- * accidentally created second cluster therefore cannot steal servers from the first, while a cluster whose masters lost
- * their state regains its servers. Immutable and free of side effects.
+ * Tracks which cluster this server belongs to and decides when to switch clusters. The server follows another cluster's
+ * leader only if that master was configured at startup and no master of the current cluster has responded for
+ * {@link #TIMEOUT}. An accidentally created second cluster therefore cannot steal servers from the original cluster,
+ * while a cluster whose masters lost their state regains its servers. Immutable and free of side effects.
  *
  * @param cluster the cluster id; empty until a Kelp master has accepted this server
  * @param lastResponseNanos when a master of that cluster last responded, or the process start time
@@ -33,12 +33,15 @@ record ClusterAffinity(String cluster, long lastResponseNanos) {
         return !cluster.isEmpty();
     }
 
-    /** Returns whether the given cluster is this server's own, whose leaders may always be followed. */
+    /** Returns whether this server belongs to the given cluster. Leaders of that cluster may always be followed. */
     boolean isOwn(String other) {
         return cluster.equals(other);
     }
 
-    /** Records a response from a master of this server's cluster. An unbound server joins that master's cluster. */
+    /**
+     * Records a response from a master of this server's cluster. A server that has no cluster yet joins that master's
+     * cluster.
+     */
     ClusterAffinity masterResponded(String from, long nowNanos) {
         return new ClusterAffinity(from, nowNanos);
     }

@@ -41,10 +41,10 @@ public final class HeartbeatLoop implements AutoCloseable {
 
     @GuardedBy("lock")
     private boolean stopping;
-    /** The open stream, which may not have been accepted yet. */
+    /** The open heartbeat stream. The master may not have accepted this server yet. */
     @GuardedBy("lock")
     private @Nullable HeartbeatStream current;
-    /** A newly discovered leader that is not connected yet. */
+    /** A newly discovered leader that this server has not connected to yet. */
     @GuardedBy("lock")
     private Optional<ServerAddress> newLeader = Optional.empty();
     /** The master that has accepted this server, if any. */
@@ -75,7 +75,7 @@ public final class HeartbeatLoop implements AutoCloseable {
      *
      * @param snapshots supplies the current server state; called on the heartbeat thread for every message
      * @param masters at least one master, in the order to try them
-     * @param known previously discovered masters persisted on disk; tried after the others
+     * @param known previously discovered masters persisted on disk; tried after {@code masters}
      * @param fatal called when the masters report that another server is serving the same directories
      */
     public static HeartbeatLoop start(
@@ -188,8 +188,8 @@ public final class HeartbeatLoop implements AutoCloseable {
             Optional<ServerAddress> reportedLeader = Optional.empty();
             boolean unreachable = false;
             int consecutiveTimeouts = 0;
-            // During an election all masters reject heartbeats. They announce the new leader once elected, so there is
-            // no need to retry more often.
+            // During an election all masters reject heartbeats. Use the maximum backoff: the masters announce the new
+            // leader as soon as it is elected.
             while (pause(
                     unreachable && watcher.isWatchingOwnCluster() ? ReconnectPolicy.MAX_BACKOFF : selector.backoff())) {
                 unreachable = false;
@@ -232,7 +232,8 @@ public final class HeartbeatLoop implements AutoCloseable {
                         return;
                     }
                     case Ended.Redirected(var leader) -> {
-                        // During an election, masters may report the previous leader many times per second.
+                        // Log each leader only once: during an election, masters may report the previous leader many
+                        // times per second.
                         if (!reportedLeader.equals(Optional.of(leader)))
                             LOG.info("master {} reports {} as the leader", address, leader);
                         reportedLeader = Optional.of(leader);
@@ -314,7 +315,7 @@ public final class HeartbeatLoop implements AutoCloseable {
         }
     }
 
-    /** Sleeps unless a new leader is known. Returns false if the loop should exit. */
+    /** Sleeps for the given time, waking early if a new leader is discovered. Returns false if the loop should exit. */
     private boolean pause(Duration time) {
         lock.lock();
         try {

@@ -136,7 +136,7 @@ final class HeartbeatStream {
         try {
             ended = run(out, onAccepted);
         } catch (RuntimeException bug) {
-            // Reconnect even after a bug: a server that stops sending heartbeats would be worse.
+            // Reconnect even after an unexpected exception, because the server must not stop sending heartbeats.
             LOG.error("heartbeat stream to master {} failed", address, bug);
             ended = new Ended.Lost("internal error on this server: " + bug.getMessage());
         }
@@ -243,12 +243,12 @@ final class HeartbeatStream {
         delta.message().ifPresent(out::onNext);
         boolean isUnexplained =
                 delta.message().isEmpty() && shardDelta.message().isEmpty();
-        // A delta carries no sizes or flags. Until those arrive, a volume moved from another server appears empty and
-        // writable.
+        // A delta carries no sizes or flags. Until a regular heartbeat reports them, a volume moved from another server
+        // appears empty and writable.
         boolean hasNew = delta.message()
                 .filter(message -> message.getNewVolumesCount() > 0)
                 .isPresent();
-        // If no volume was added or removed, one must have changed, for example to read-only.
+        // An empty delta means that an existing volume changed, for example to read-only, so send a regular heartbeat.
         if (isUnexplained || (hasNew && volumes.changesOnly())) sendVolumes(out);
     }
 

@@ -25,23 +25,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches all known masters for the current leader and follows the one with the highest term, so that a paused or
- * partitioned master cannot hold on to this server. Masters of another cluster are followed only if
- * {@link ClusterAffinity} allows it. Uses one virtual thread per master. SeaweedFS masters do not support the call and
- * are not watched.
+ * Watches all known masters and follows the leader with the highest term, so that this server does not stay attached to
+ * a paused or partitioned master. Masters of another cluster are followed only if {@link ClusterAffinity} allows it.
+ * Uses one virtual thread per master. SeaweedFS masters do not support the WatchLeader RPC and are not watched.
  */
 final class LeaderWatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatcher.class);
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(200);
     /**
-     * Maximum number of backoff doublings for a master that is down while others report the leader. The backoff matters
-     * because a cluster may have thousands of servers.
+     * Maximum number of backoff doublings when reconnecting to a master that is down while other masters report the
+     * leader. Backing off matters because a cluster may have thousands of servers.
      */
     private static final int MAX_BACKOFF_DOUBLINGS = 4;
 
     private static final Duration SEAWEED_RETRY_INTERVAL = Duration.ofSeconds(30);
     private static final int MAX_MASTERS = 64;
-    /** How long a rejection is displayed. It is refreshed each time the rejected leader is seen again. */
+    /**
+     * How long a leader rejection stays visible in the status. The timer restarts each time the rejected leader is seen
+     * again.
+     */
     private static final Duration REJECTION_TTL = Duration.ofSeconds(10);
 
     private final RpcChannels channels;
@@ -60,11 +62,11 @@ final class LeaderWatcher implements AutoCloseable {
     /** Term of the last leader reported to the listener. */
     @GuardedBy("lock")
     private long term = -1;
-    /** Guarded by {@code lock}. */
+    /** The cluster that this server belongs to. Guarded by {@code lock}. */
     private ClusterAffinity affinity;
-    /** Guarded by {@code lock}. */
+    /** The cluster id that each master reports. Guarded by {@code lock}. */
     private final ObservedMasters observed;
-    /** Reason for the most recent leader rejection; the next field holds its time. */
+    /** Reason for the most recent leader rejection, which occurred at {@code rejectedNanos}. */
     @GuardedBy("lock")
     private String rejection = "";
 
@@ -141,13 +143,14 @@ final class LeaderWatcher implements AutoCloseable {
     }
 
     /**
-     * Returns the reason a master must not receive heartbeats right now, or an empty string if it may. Never blocks.
+     * Returns why heartbeats must not be sent to a master right now, or an empty string if they are allowed. Never
+     * blocks.
      */
     String rejectionReason(ServerAddress master) {
         lock.lock();
         try {
             String reason = foreignClusterReason(master);
-            // No watched master has reported this one, so query its cluster first.
+            // This master was not known before, so start watching it to learn its cluster id.
             if (!reason.isEmpty() && learn(List.of(master))) LOG.info("Querying the cluster id of master {}", master);
             return reason;
         } finally {
@@ -324,7 +327,7 @@ final class LeaderWatcher implements AutoCloseable {
     }
 
     /**
-     * Handles a response from another cluster.
+     * Handles a response from a master of another cluster.
      *
      * @return whether this server switches to that cluster
      */
@@ -348,7 +351,7 @@ final class LeaderWatcher implements AutoCloseable {
                         view.getClusterId());
                 rejection = "";
                 term = -1;
-                // Remove masters that belong only to the old cluster, which also ends their threads.
+                // Remove masters that belong only to the old cluster, which also stops their watcher threads.
                 masters.values()
                         .removeIf(master -> !observed.isConfigured(master)
                                 && members.stream().noneMatch(master::isSameServer));

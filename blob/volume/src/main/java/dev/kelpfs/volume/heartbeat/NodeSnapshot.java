@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
  *
  * @param head a full heartbeat without volumes: identity, disks, directories and highest key
  * @param volumes all volumes to report, with unique ids
- * @param notReported volumes the master may expect here: those with a version were deleted, and the rest have files on
- *     disk but are not served
+ * @param notReported volumes that the master may expect here but that are not served; entries with a version were
+ *     deleted, and entries without a version still have files on disk
  * @param shards erasure-coded shards, by volume and disk
  */
 public record NodeSnapshot(

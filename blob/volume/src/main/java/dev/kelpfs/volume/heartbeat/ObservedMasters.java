@@ -49,7 +49,7 @@ final class ObservedMasters {
         });
     }
 
-    /** Marks a master as SeaweedFS because it does not support the call. */
+    /** Marks a master as running SeaweedFS because it does not support the WatchLeader RPC. */
     void markSeaweed(ServerAddress master) {
         lost(master);
         seaweed.add(master.http());

@@ -9,20 +9,20 @@ import java.util.Optional;
  * Selects the next master to connect to and the backoff before connecting. Immutable: each connection outcome returns
  * the next state.
  *
- * <p>The configured masters are tried in order. There is no backoff for the first round plus one attempt; after that it
- * doubles every round, from 50 ms to one second. SeaweedFS waits five seconds after any failure, during which a new
- * leader would not know this server's volumes, whereas one refused connection per second is cheap. A leader redirect is
- * followed immediately; redirect loops are subject to the same backoff.
+ * <p>The configured masters are tried in order. Backoff starts after one full round plus one attempt, and then doubles
+ * every round, from 50 ms to one second. SeaweedFS waits five seconds after any failure, during which a new leader
+ * would not know this server's volumes; retrying once per second is cheap by comparison. A leader redirect is followed
+ * immediately; redirect loops are subject to the same backoff.
  *
  * @param seeds the configured masters; at least one
  * @param position index of the last seed tried
  * @param redirect a leader reported by a master, tried next instead of a seed
  * @param failures number of consecutive failed attempts
- * @param duplicates number of consecutive responses reporting that another server uses our directories
+ * @param duplicates number of consecutive responses reporting that another server uses this server's directories
  */
 record ReconnectPolicy(
         List<ServerAddress> seeds, int position, Optional<ServerAddress> redirect, int failures, int duplicates) {
-    /** The initial backoff; later ones are multiples of it. */
+    /** The initial backoff, which doubles every round. */
     static final Duration MIN_BACKOFF = Duration.ofMillis(50);
 
     static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
@@ -36,7 +36,8 @@ record ReconnectPolicy(
     private static final int MAX_BACKOFF_DOUBLINGS = 5;
 
     /**
-     * A live master responds to the first heartbeat immediately, unless a very large number of servers are connecting.
+     * Initial timeout for the response to the first heartbeat. A live master responds immediately, unless a very large
+     * number of servers are connecting.
      */
     private static final Duration INITIAL_RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -65,8 +66,8 @@ record ReconnectPolicy(
     }
 
     /**
-     * Returns the response timeout for the first heartbeat: 5 s, doubling up to 40 s. Otherwise a leader that all
-     * servers of a large cluster connect to would receive their volume lists over and over and never catch up.
+     * Returns the response timeout for the first heartbeat: 5 s, doubling up to 40 s. With a fixed timeout, all servers
+     * of a large cluster would keep resending their volume lists to an overloaded leader, which would never catch up.
      *
      * @param consecutiveTimeouts number of consecutive first heartbeats that received no response
      */
@@ -95,8 +96,8 @@ record ReconnectPolicy(
     }
 
     /**
-     * Returns the state after an accepted stream has ended. Usually only the connection was lost, so the same master is
-     * tried first.
+     * Returns the state after the stream to a master that had accepted this server has ended. Usually only the
+     * connection was lost, so the same master is retried first.
      */
     ReconnectPolicy disconnected() {
         return new ReconnectPolicy(seeds, position, redirect, failures + 1, duplicates);

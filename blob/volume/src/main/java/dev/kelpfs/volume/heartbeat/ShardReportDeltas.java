@@ -17,7 +17,7 @@ import java.util.Optional;
 record ShardReportDeltas(Map<ShardGroupKey, VolumeEcShardInformationMessage> announced) {
     static final ShardReportDeltas START = new ShardReportDeltas(Map.of());
 
-    /** A volume and disk; shards that share both are reported together. */
+    /** Groups shards by volume and disk; each group is reported in one message. */
     record ShardGroupKey(int volume, int disk) {}
 
     /** The message to send, if there is anything to report, and the resulting state. */

@@ -57,8 +57,8 @@ record VolumeReportDeltas(
         } else {
             for (ReportedVolume volume : now.volumes()) message.addVolumes(volume.message());
             message.setHasNoVolumes(now.volumes().isEmpty());
-            // Reported once per stream. All masters ignore unknown deleted volumes, and Kelp masters never reassign an
-            // id they have seen in any message.
+            // Unserved and deleted volumes are reported once per stream. All masters ignore deletions of unknown
+            // volumes, and Kelp masters never reassign an id that they have seen in any message.
             message.addAllDeletedVolumes(announced.isEmpty() ? now.notReported() : removed(now));
         }
         return new Step(message.build(), new VolumeReportDeltas(changesOnly, false, Map.copyOf(hashes), byId(now)));
@@ -83,7 +83,10 @@ record VolumeReportDeltas(
                 Optional.of(message), new VolumeReportDeltas(changesOnly, fullReportNext, Map.copyOf(hashes), known));
     }
 
-    /** Returns the removed volumes. Kelp masters treat one without a version as present on disk but not served. */
+    /**
+     * Returns the volumes removed since the last message. Kelp masters treat an entry without a version as present on
+     * disk but not served.
+     */
     private List<VolumeShortInformationMessage> removed(NodeSnapshot now) {
         Map<Integer, VolumeInformationMessage> removedVolumes = new HashMap<>(announced);
         now.volumes().forEach(volume -> removedVolumes.remove(volume.id()));

@@ -5,7 +5,7 @@ import java.util.List;
 /** The result of a volume location lookup. */
 public sealed interface LocationResult {
     /**
-     * The volume is on these servers, possibly including this one.
+     * The volume is on the given servers, which may include this server.
      *
      * @param holders at least one server
      */

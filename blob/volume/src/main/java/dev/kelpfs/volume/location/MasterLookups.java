@@ -36,8 +36,7 @@ public record MasterLookups(
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(2);
     /**
-     * Substring of the master's error message for a nonexistent volume. Other messages explain why an existing volume
-     * is unreachable.
+     * Looks up the volume on each master in turn, and returns {@link LocationResult.Unknown} if none responds in time.
      */
     @Override
     public LocationResult lookup(VolumeId volume) {

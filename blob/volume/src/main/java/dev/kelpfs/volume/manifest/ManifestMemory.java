@@ -21,7 +21,7 @@ public final class ManifestMemory {
         totalBytes = bytes;
     }
 
-    /** Returns a new, empty share for one manifest. */
+    /** Returns a new, empty reservation for one manifest. */
     public Share share() {
         return new Share();
     }
@@ -33,7 +33,7 @@ public final class ManifestMemory {
         private Share() {}
 
         /**
-         * Reads a manifest and reserves its memory. Keep this share open while the manifest is in use.
+         * Reads a manifest and reserves its memory. Keep this reservation open while the manifest is in use.
          *
          * @throws dev.kelpfs.core.manifest.MalformedManifestException if the input is not a manifest
          * @throws HttpException 500 if the manifest is too large, 503 if other manifests have exhausted the memory

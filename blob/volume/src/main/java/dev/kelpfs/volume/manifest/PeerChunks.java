@@ -55,7 +55,7 @@ public final class PeerChunks implements AutoCloseable {
     private final RandomGenerator random;
     private final PeerHttpSettings outgoing;
 
-    /** Created lazily, because most servers never need it. */
+    /** The HTTP client. Created lazily, because most servers never need it. */
     @GuardedBy("this")
     private @Nullable HttpClient client;
 

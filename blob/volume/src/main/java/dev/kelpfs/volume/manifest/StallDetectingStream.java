@@ -66,7 +66,7 @@ final class StallDetectingStream extends FilterInputStream {
         } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
         } catch (IOException alreadyBroken) {
-            // The reading thread gets the error.
+            // Ignore the failure; the reading thread gets its own error.
             return;
         }
     }

@@ -9,7 +9,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
 /**
- * Selects values from files that contain one JSON object per line. Free of side effects.
+ * Selects values from files that contain one JSON object per line. Has no side effects.
  *
  * <p>Source: docs/protocol/volume-server.md, Bulk reads.
  */

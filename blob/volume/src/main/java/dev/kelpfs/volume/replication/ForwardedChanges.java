@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * methods may block.
  */
 public final class ForwardedChanges {
-    /** A cached location may be stale, in which case it is looked up again. */
+    /** Maximum number of location lookups per change. The second lookup handles a stale cached location. */
     private static final int MAX_LOOKUPS = 2;
 
     private final PeerClient client;
@@ -101,7 +101,7 @@ public final class ForwardedChanges {
                                 reason = holder + " no longer has the volume";
                             }
                             case PeerOutcome.Failed(var kind, var cause) -> {
-                                // Another server would just wait for the same replica.
+                                // Do not try the next server after a timeout: it would block on the same slow replica.
                                 if (kind == PeerFailure.TIMEOUT) return unreachable(volume, cause);
                                 reason = cause;
                             }

@@ -5,7 +5,7 @@ import java.util.List;
 /** The servers that host the other replicas of a volume. */
 public sealed interface ReplicaPeers {
     /**
-     * There are at least as many peers as the volume's replication requires.
+     * Enough peers are known to satisfy the volume's replication setting.
      *
      * @param urls the {@code host:port} of each peer
      */
@@ -15,6 +15,9 @@ public sealed interface ReplicaPeers {
         }
     }
 
-    /** There are too few peers or they are unknown, so writes must be rejected. The reason is used in messages. */
+    /**
+     * The volume is under-replicated or its peers are unknown, so writes must be rejected. The reason is used in error
+     * messages.
+     */
     record Insufficient(String reason) implements ReplicaPeers {}
 }

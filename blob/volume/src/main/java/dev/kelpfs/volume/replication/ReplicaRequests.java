@@ -20,11 +20,14 @@ import java.util.random.RandomGenerator;
  * write, and just the path for a delete. The data is not copied.
  */
 final class ReplicaRequests {
-    /** A live server responds to a write within milliseconds, but a disk may stall for several seconds. */
+    /**
+     * Timeout for replica writes and deletes. A live server responds within milliseconds, but a disk may stall for
+     * several seconds.
+     */
     static final Duration TIMEOUT = Duration.ofSeconds(10);
-    /** A sync also has to wait for earlier writes to the same disk. */
+    /** Timeout for writes with fsync, which also have to wait for earlier writes to the same disk. */
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
-    /** The target server waits for its own peers, and possibly for their syncs. */
+    /** Timeout for forwarded requests. The target server has to wait for its peers, and possibly for their fsyncs. */
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(35);
 
     private final RandomGenerator random;
@@ -33,7 +36,7 @@ final class ReplicaRequests {
         this.random = random;
     }
 
-    /** Builds the same request for each peer. */
+    /** Builds one replication request per peer for a write. */
     List<PeerRequest> write(ReplicaWrite write, List<String> peers, String requestId) {
         String target = write.rawPath() + "?type=replicate&ttl=" + write.ttl() + "&ts=" + write.modifiedEpochSeconds()
                 + (write.fsync() ? "&fsync=true" : "") + (write.manifest() ? "&cm=true" : "");
@@ -122,8 +125,8 @@ final class ReplicaRequests {
     }
 
     /**
-     * Appends the name verbatim if it can be parsed back, and otherwise percent-encodes it to keep control characters
-     * out of the header.
+     * Appends the file name as a quoted string, or percent-encoded if it contains control characters, which must not
+     * appear in a header.
      */
     private static void appendFileName(StringBuilder head, String name) {
         boolean plain = name.chars().noneMatch(c -> c < ' ' || c == 0x7f);

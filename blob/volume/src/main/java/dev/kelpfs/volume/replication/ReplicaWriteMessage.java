@@ -22,8 +22,8 @@ public final class ReplicaWriteMessage {
     public static final String PROTOCOL = "kelp-copies-1";
 
     /**
-     * Larger files are sent as HTTP requests, because copying their data into a message would cost more than the extra
-     * system call.
+     * Maximum data size per message. Larger files are sent as HTTP requests, because copying their data into a message
+     * would cost more than the extra system call.
      */
     private static final int MAX_DATA_BYTES = 32 << 10;
 

@@ -9,6 +9,9 @@ public sealed interface ReplicationResult {
      */
     record Replicated(long deletedBytes) implements ReplicationResult {}
 
-    /** Some servers did not apply the change or did not respond. The reason lists them and is used in messages. */
+    /**
+     * Some servers did not apply the change or did not respond. The reason lists those servers and is used in error
+     * messages.
+     */
     record Failed(String reason) implements ReplicationResult {}
 }

@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replicates writes and deletes to the other replicas of a volume. Changes are sent to all peers in parallel, and the
- * result is known once each has responded or timed out. Failures are not rolled back: the replicas converge when the
- * client retries on any of the servers. Thread-safe.
+ * operation completes once every peer has responded or timed out. Failures are not rolled back: the replicas converge
+ * when the client retries on any of the servers. Thread-safe.
  */
 public final class Replicator {
     private static final Logger LOG = LoggerFactory.getLogger(Replicator.class);
@@ -171,7 +171,7 @@ public final class Replicator {
         @Override
         public void failed(PeerFailure kind, String reason) {
             if (kind == PeerFailure.BROKEN) {
-                // The write is idempotent, and a new connection may succeed.
+                // Retry over HTTP: the write is idempotent, and a new connection may succeed.
                 writeByForm(write, List.of(peer), acks);
                 return;
             }

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the file checksums of replicated volumes after startup at a throttled rate, so that the master can compare
- * replicas by content. Later writes update the hashes incrementally.
+ * Computes the data hashes of replicated volumes after startup, reading file checksums at a throttled rate, so that the
+ * master can compare replicas by content. Later writes update the hashes incrementally.
  */
 public final class DataHashCompletion implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataHashCompletion.class);
@@ -63,7 +63,7 @@ public final class DataHashCompletion implements AutoCloseable {
         try {
             DataHashScan.complete(volume, rate);
         } catch (IOException | RuntimeException unreadable) {
-            // Corruption is reported by the scrub. The next round retries.
+            // Log at debug level only: the scrub reports corruption, and the next round retries.
             LOG.debug("checksum scan of {} is incomplete: {}", volume, unreadable.getMessage());
         }
     }

@@ -49,7 +49,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class RecordHealing implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordHealing.class);
-    /** Maximum queue length. Dropped records are rediscovered by the next read or scrub. */
+    /**
+     * Maximum length of the repair queue. Corrupt records that do not fit are rediscovered by the next read or scrub.
+     */
     private static final int MAX_QUEUED = 1_000;
 
     private static final int RPC_TIMEOUT_MINUTES = 5;

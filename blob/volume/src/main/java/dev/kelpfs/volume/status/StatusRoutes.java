@@ -12,12 +12,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Status and health check routes. Health does not depend on the master: a server without one is healthy, while one that
- * is stopping or has deregistered is not.
+ * Status and health check routes. Health does not depend on the master: a server without a master is healthy, while a
+ * server that is stopping or has deregistered is not.
  *
  * @param rejection why another cluster's leader is rejected, or empty if none is
  * @param page whether the status page is enabled
- * @param hidden handles the page's path when the page is disabled
+ * @param disabledPageHandler handles the page's path when the page is disabled
  */
 public record StatusRoutes(
         Store store,

@@ -29,8 +29,9 @@ import java.util.concurrent.Semaphore;
 
 /**
  * A template that stores a filer's metadata in any database with a JDBC driver. Copy this project and adapt it as
- * needed. Everything is stored in one table: the SHA-256 of the directory, the UTF-8 name, and the value. Names are
- * stored as bytes rather than text, because databases differ in how they fold, trim and sort text.
+ * needed. Everything is stored in one table with three columns: the SHA-256 of the directory, the UTF-8 name, and the
+ * value. Names are stored as bytes rather than text, because databases differ in how they case-fold, trim and sort
+ * text.
  */
 public final class JdbcStore implements FilerStoreProvider {
     private static final String CREATE =
@@ -83,8 +84,8 @@ public final class JdbcStore implements FilerStoreProvider {
         }
 
         /**
-         * Searches only the current catalog and schema, since another filer may have a table of the same name on this
-         * server.
+         * Returns whether the table exists. Searches only the current catalog and schema, since another filer may have
+         * a table of the same name on this database server.
          */
         private static boolean hasTable(Connection connection, String name) throws SQLException {
             try (ResultSet found =
@@ -117,13 +118,13 @@ public final class JdbcStore implements FilerStoreProvider {
         }
 
         @Override
-        public List<Row> list(String directory, String from, boolean inclusive, int most) throws IOException {
+        public List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException {
             String text = "SELECT name, meta FROM filer_names WHERE dir = ? AND name " + (inclusive ? ">=" : ">")
                     + " ? ORDER BY name";
             return using(connection -> {
                 try (PreparedStatement query =
                         prepare(connection, text, hash(directory.getBytes(UTF_8)), from.getBytes(UTF_8))) {
-                    query.setMaxRows(most);
+                    query.setMaxRows(limit);
                     List<Row> found = new ArrayList<>();
                     try (ResultSet rows = query.executeQuery()) {
                         while (rows.next()) found.add(new Row(new String(rows.getBytes(1), UTF_8), rows.getBytes(2)));
@@ -138,7 +139,7 @@ public final class JdbcStore implements FilerStoreProvider {
          * filer then journals larger batches.
          */
         @Override
-        public int mostTogether() {
+        public int maxAtomicChanges() {
             return 10_000;
         }
 
@@ -203,7 +204,7 @@ public final class JdbcStore implements FilerStoreProvider {
 
         /**
          * Runs a call on a pooled connection. An idle connection may be broken, so a failed call is retried on a new
-         * one.
+         * connection.
          */
         private <T> T using(Call<T> call) throws IOException {
             permits.acquireUninterruptibly();

@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The servers of one process. They stop in the reverse order of their addition. If a role has several members, its
- * accessor returns the one that started last. Thread-safe.
+ * The servers running in one process. They are stopped in reverse order of addition. If a role has several members, its
+ * accessor returns the most recently started member. Thread-safe.
  */
 public final class Cluster implements AutoCloseable {
     private final List<Member> members = new CopyOnWriteArrayList<>();
@@ -35,7 +35,7 @@ public final class Cluster implements AutoCloseable {
         return member;
     }
 
-    /** Returns all members in the order of their addition. */
+    /** Returns all members in the order they were added. */
     public List<Member> members() {
         return List.copyOf(members);
     }

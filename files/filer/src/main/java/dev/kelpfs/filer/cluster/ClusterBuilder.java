@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Starts a {@link Cluster}. Members start in the order of their addition: master, volume servers, filer, gateways. The
+ * Starts a {@link Cluster}. Members start in the order they were added: master, volume servers, filer, gateways. The
  * static methods create members on free loopback ports, for this builder or for {@link Cluster#add}. Not thread-safe.
  */
 public final class ClusterBuilder {

@@ -47,7 +47,7 @@ public final class Member {
         return running().orElseThrow();
     }
 
-    /** Returns the address, also while the server is stopped. */
+    /** Returns the server's address, which remains available while the server is stopped. */
     public ServerAddress address() {
         return lastAddress().orElseThrow();
     }

@@ -19,7 +19,7 @@ public record StartContext(
         return cluster.files();
     }
 
-    /** Returns the configured listeners; on a restart, with the ports that the member had before. */
+    /** Returns the configured listeners. On a restart, the member's previous ports are reused. */
     public Listeners listeners(ServerSettings configured) {
         Listeners listeners = configured.listeners();
         return member.lastAddress()

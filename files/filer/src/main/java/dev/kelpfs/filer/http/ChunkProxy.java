@@ -54,7 +54,7 @@ public final class ChunkProxy implements AutoCloseable {
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(60);
-    /** The write timeout is extended by one second per this many bytes. */
+    /** Minimum expected throughput, used to extend the write timeout in proportion to the body size. */
     private static final long MIN_BYTES_PER_SECOND = 1 << 20;
 
     private static final long MAX_CHUNK_BYTES = 256 << 20;
@@ -118,7 +118,7 @@ public final class ChunkProxy implements AutoCloseable {
     /**
      * Proxies a request to a server that has the chunk.
      *
-     * @throws KelpException if none responds in time
+     * @throws KelpException if no server responds in time
      */
     Response forward(Request request) throws IOException, InterruptedException {
         FileId chunk = chunk(request);

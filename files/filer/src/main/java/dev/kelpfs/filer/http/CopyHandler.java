@@ -95,7 +95,7 @@ final class CopyHandler {
             throw new NamespaceException(Reason.ALREADY_EXISTS, to + "; use overwrite=true to replace it");
         });
         try {
-            // Checked before copying the data, and again when the entry is written.
+            // Check the precondition before copying the data; it is checked again when the entry is written.
             mayReplace.check(namespace.find(to));
             store(from, remote.ensureLocal(from, source), to, dataOnly, mayReplace);
         } catch (NamespaceException rejected) {
@@ -110,7 +110,7 @@ final class CopyHandler {
         int ttlSeconds = replaced.isPresent()
                 ? replaced.get().getAttributes().getTtlSec()
                 : namespace.explicitTtlSeconds(from, source);
-        // An entry without a TTL inherits one from the path rules, and its data must expire with it.
+        // An entry without a TTL inherits the TTL of the path rules, and its data must expire along with it.
         Ttl ttl = ttlSeconds > 0 ? Ttl.covering(ttlSeconds) : namespace.dataTtl(to);
         long bytes = EntryContent.size(source);
         WriteSpec terms = WriteSpec.of(source.getAttributes().getMime(), bytes)
@@ -143,8 +143,8 @@ final class CopyHandler {
     /**
      * Builds the entry of the copy.
      *
-     * @param keeps the replaced entry, whose owner, permissions and headers are retained; empty to take them from the
-     *     source
+     * @param replaced the replaced entry, whose owner, permissions and headers are retained; empty to take them from
+     *     the source
      */
     private Entry entry(Entry source, WrittenContent copy, Optional<Entry> keeps, int ttlSeconds) {
         Instant now = clock.instant();
@@ -159,14 +159,15 @@ final class CopyHandler {
                 .setCtime(now.getEpochSecond())
                 .setCtimeNs(now.getNano());
         if (keeps.isEmpty()) attributes.clearInode().setTtlSec(ttlSeconds);
-        // The source may also be a directory, if something was stored below it. The copy is not.
+        // A source file that has child entries is also a directory. Clear the directory bits, because the copy is a
+        // plain file.
         if (keeps.isEmpty() && EntryMode.isDirectory(source)) {
             attributes.setFileMode(attributes.getFileMode() & ~(EntryMode.DIRECTORY | EntryMode.SEARCHABLE));
         }
         Map<String, ByteString> headers = new HashMap<>(template.getExtendedMap());
         if (keeps.isEmpty()) headers.keySet().removeAll(LockAttributes.ALL);
-        // The encoding describes the data, so it comes from the source even if everything else comes from the replaced
-        // file.
+        // Content-Encoding describes the data, so take it from the source even if the other headers come from the
+        // replaced file.
         headers.remove(StoredHeaders.CONTENT_ENCODING);
         if (source.containsExtended(StoredHeaders.CONTENT_ENCODING)) {
             headers.put(StoredHeaders.CONTENT_ENCODING, source.getExtendedOrThrow(StoredHeaders.CONTENT_ENCODING));

@@ -8,13 +8,13 @@ import java.util.Optional;
 
 /**
  * Implements CORS, which tells browsers which origins may access this server. Requests without {@code Origin} are
- * unaffected. Free of side effects.
+ * unaffected. Has no side effects.
  *
  * <p>Source: docs/protocol/filer-http.md, Cross-origin requests.
  */
 final class CorsPolicy {
     private static final String ANY = "*";
-    /** Browsers do not include the Authorization header in {@code *}. */
+    /** The {@code *} wildcard does not cover the Authorization header, so it must be listed explicitly. */
     private static final String ANY_WITH_TOKEN = "*, Authorization";
 
     private final List<String> allowed;

@@ -7,8 +7,8 @@ import java.io.InputStream;
 import java.io.PushbackInputStream;
 
 /**
- * Checks that a body with {@code Content-Encoding: gzip} starts with the gzip magic number. Otherwise no browser could
- * read the file.
+ * Checks that a body with {@code Content-Encoding: gzip} starts with the gzip magic number, since browsers could not
+ * decode the stored file otherwise.
  *
  * <p>Source: RFC 1952, section 2.3.
  */
@@ -18,7 +18,7 @@ final class EncodedBody {
     private EncodedBody() {}
 
     /**
-     * Checks the first bytes if the file will be stored with that header.
+     * Checks the first bytes of the body if the file will be stored with {@code Content-Encoding: gzip}.
      *
      * @return a stream of the complete data
      * @throws HttpException 400 if the data is not gzip; an empty file is allowed

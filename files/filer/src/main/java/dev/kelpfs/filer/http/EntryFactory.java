@@ -15,7 +15,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Builds the entry that results from an upload. Free of side effects.
+ * Builds the entry that results from an upload. Has no side effects.
  *
  * @param owner the owner of new entries
  */
@@ -42,10 +42,10 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
     }
 
     /**
-     * Returns the file with the content appended or written over a range, keeping its type and permissions. Creates the
-     * file if it is missing.
+     * Returns the entry after appending the content or overwriting a range with it. The file keeps its type and
+     * permissions, and is created if it is missing.
      *
-     * @throws NamespaceException if it is a directory or its content is stored inline
+     * @throws NamespaceException if the path is a directory or the file's content is stored inline
      */
     Entry changed(
             EntryPath path, Optional<Entry> current, WrittenContent content, UploadMetadata file, UploadOptions options)
@@ -59,7 +59,8 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
             throw new NamespaceException(Reason.BUSY, path + " was replaced concurrently; retry the request");
         }
         long end = EntryContent.size(existing);
-        // The newest chunk wins, so the new one must be newer than all others even if the clock went backwards.
+        // The newest chunk wins on overlap, so new chunks need a later timestamp than all existing chunks, even if the
+        // clock went backwards.
         long newest = existing.getChunksList().stream()
                 .mapToLong(FileChunk::getModifiedTsNs)
                 .max()

@@ -115,7 +115,8 @@ final class EntryJson {
     }
 
     /**
-     * Formats a timestamp, clamped because the format allows only four-digit years and clients may have stored others.
+     * Formats a timestamp. The value is clamped, because the format allows only four-digit years and clients may have
+     * stored out-of-range times.
      */
     private static String time(long seconds, int nanos) {
         return Instant.ofEpochSecond(Math.clamp(seconds, MIN_EPOCH_SECOND, MAX_EPOCH_SECOND), nanos)

@@ -93,7 +93,10 @@ final class FileReads {
         return isListing ? listings.respond(request, target.path()) : content(request, target.path(), entry);
     }
 
-    /** Returns whether a directory was a file before something was stored below it. Its data remains readable. */
+    /**
+     * Returns whether a directory entry also has file content, which happens when a child is created under a file. That
+     * content remains readable.
+     */
     static boolean hasData(Entry directory) {
         return directory.getChunksCount() > 0 || !directory.getContent().isEmpty();
     }

@@ -149,7 +149,8 @@ final class FileWrites {
     }
 
     /**
-     * Returns whether a file uploaded to this path is stored beneath it, under its own name.
+     * Returns whether the upload target is a directory, in which case the file is stored inside it under the file's own
+     * name.
      *
      * @throws HttpException 409 if the path is also readable as a file, which makes the request ambiguous
      */
@@ -185,7 +186,10 @@ final class FileWrites {
         }
     }
 
-    /** Checks the path before the content is stored. The namespace checks again when the entry is written. */
+    /**
+     * Checks that the path is writable before the content is stored. The namespace checks again when the entry is
+     * written.
+     */
     void requireWritable(EntryPath path) throws IOException {
         tokens.requireReplaceable(path);
         PathConf rule = rules.get().at(path);
@@ -238,7 +242,7 @@ final class FileWrites {
             return namespace
                     .edit(path, current -> edits.changed(path, current, content, file, options), commitOptions)
                     .entry();
-        // Inline content cannot be partially updated, so move it to a volume in the same step.
+        // Inline content cannot be partially updated, so move it into chunks as part of the same commit.
         ByteString known = inline.get().getContent();
         return files.write(
                 path, known.newInput(), options.appending().terms(file.mime(), known.size()), moved -> moved, moved -> {

@@ -206,7 +206,7 @@ public final class FilerRoutes {
             if (reads.readNow(exchange)) return;
         }
         long bytes = request.contentLength();
-        // Buffer small bodies first, because a thread waiting for their fragments costs more than the memory.
+        // Buffer small bodies before offloading: that is cheaper than having a thread wait for each fragment.
         if (bytes > 0 && bytes <= MAX_BUFFERED_BODY_BYTES && !exchange.shouldStreamRequest()) {
             exchange.collect(MAX_BUFFERED_BODY_BYTES, body -> exchange.offload(limited));
         } else {
@@ -249,7 +249,8 @@ public final class FilerRoutes {
         EntryPath path = RequestPath.of(request).path();
         List<EntryPath> paths = new ArrayList<>(1);
         paths.add(path);
-        // Most requests have no parameters, and each lookup is measurable on the smallest ones.
+        // Skip the parameter lookups if there is no query: most requests have none, and the cost is measurable for
+        // small requests.
         if (!request.rawQuery().isEmpty()) {
             for (String parameter : List.of(MoveHandler.FROM, CopyHandler.FROM)) {
                 if (request.parameter(parameter).isPresent()) paths.add(MoveHandler.source(request, parameter));
@@ -268,7 +269,9 @@ public final class FilerRoutes {
         return true;
     }
 
-    /** Rejects a request body, which would be discarded although the client may have meant to store it. */
+    /**
+     * Rejects a request that has a body. The body would be discarded, although the client may have meant to upload it.
+     */
     private static void requireNoContent(Request request, String operation) {
         if (request.contentLength() == 0) return;
         throw new HttpException(

@@ -22,7 +22,7 @@ final class HealthCheck {
     /**
      * Handles a readiness check.
      *
-     * @param problem supplies the reason no file data can be served, or empty if some can
+     * @param problem supplies the reason why the filer cannot serve any file data, or empty if it is ready
      */
     Response ready(Request request, Supplier<Optional<String>> problem) {
         Response healthy = respond(request);

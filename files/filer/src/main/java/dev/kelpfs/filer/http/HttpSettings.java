@@ -100,7 +100,7 @@ public record HttpSettings(
             throw new IllegalArgumentException("maxMB must be at least 1, got " + chunkBytes + " bytes");
     }
 
-    /** Returns the settings that apply to all files, regardless of the writer. */
+    /** Returns the settings that apply to all file writes, regardless of the protocol. */
     public FileWriter.Settings files() {
         return new FileWriter.Settings(chunkBytes, inlineBelowBytes, encryptsData);
     }

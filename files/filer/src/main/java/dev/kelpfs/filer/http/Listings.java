@@ -18,7 +18,7 @@ import java.util.Locale;
  * <p>Source: docs/protocol/filer-http.md, Listing a directory.
  */
 final class Listings {
-    /** Row limit for HTML, because browsers become slow with more. */
+    /** Maximum number of rows in an HTML listing; browsers become slow with more. */
     private static final long MAX_ROWS = 1000;
 
     private final Namespace namespace;
@@ -85,7 +85,10 @@ final class Listings {
         output.end(last[0], hasMore[0]);
     }
 
-    /** Returns whether the {@code Accept} header includes JSON, which browsers do not send. */
+    /**
+     * Returns whether the {@code Accept} header includes {@code application/json}. Browsers do not request this type
+     * for page loads.
+     */
     static boolean wantsJson(Request request) {
         return request.headers().getAll(HttpHeaderNames.ACCEPT).stream()
                 .flatMap(header -> Arrays.stream(header.split(",")))

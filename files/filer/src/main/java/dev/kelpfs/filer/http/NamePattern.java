@@ -5,12 +5,11 @@ import dev.kelpfs.http.HttpException;
 /**
  * A case-sensitive glob pattern for names: {@code *} matches any text, {@code ?} one character, {@code [a-z]} one
  * character in the class, {@code [^a-z]} one character outside it, and a backslash escapes the next character.
- * Immutable. Matching takes at most (pattern length) × (name length) steps, and as many again for the characters of
- * each class.
+ * Immutable. Matching takes time proportional to the pattern length times the name length, including character classes.
  */
 final class NamePattern {
     private static final int NONE = -1;
-    /** Far longer than any name. */
+    /** Maximum pattern length, far longer than any valid name. */
     private static final int MAX_CHARACTERS = 1000;
 
     private final int[] pattern;

@@ -93,7 +93,7 @@ final class PageForms {
                 tokens.requireReplaceable(target);
                 namespace.requireNoVersions(path);
                 namespace.requireNoVersions(target);
-                // Never overwrite: a user typing a name cannot see that it is already taken.
+                // Never overwrite: the user cannot tell from the form that the new name is already taken.
                 namespace.rename(path, target, new RenameOptions(false, true, Precondition.NONE, Origin.LOCAL));
             }
             case "delete" -> {

@@ -43,7 +43,7 @@ final class PartialWrites {
     /**
      * Checks that a file's stored data can be read or modified directly.
      *
-     * @throws HttpException 400 if it was encrypted by the S3 gateway, which alone can read it
+     * @throws HttpException 400 if the file was encrypted by the S3 gateway and can be read only through the gateway
      */
     static void requirePlain(Entry file) {
         if (!EntryContent.isEncryptedByGateway(file)) return;

@@ -31,7 +31,8 @@ final class RequestConditions {
     }
 
     private static void require(Request request, EntryPath path, Optional<Entry> current) throws NamespaceException {
-        // A file without a digest gets an empty ETag, because {@code *} only requires that it exists.
+        // A file without a digest gets an empty ETag, so that it still matches {@code *}, which only requires the file
+        // to exist.
         String tag = current.map(entry -> "\"" + EntryContent.etag(entry).orElse("") + "\"")
                 .orElse("");
         long modified = current.map(entry -> entry.getAttributes().getMtime()).orElse(0L);

@@ -56,7 +56,7 @@ enum RequestParameters {
 
     private final String description;
 
-    @SuppressWarnings("ImmutableEnumChecker") // always an unmodifiable list
+    @SuppressWarnings("ImmutableEnumChecker") // The list is always unmodifiable.
     private final List<String> names;
 
     RequestParameters(String description, List<String> names) {
@@ -72,7 +72,7 @@ enum RequestParameters {
     void require(Request request) {
         if (request.rawQuery().isEmpty()) return;
         ALL.require(request);
-        // Parameters that only place or describe data are harmless on a delete.
+        // Placement and metadata parameters are harmless on a delete, so allow them.
         if (this == DELETION) return;
         for (RequestParameters other : List.of(UPLOAD, MOVE, COPY)) {
             for (String name : other.names) {

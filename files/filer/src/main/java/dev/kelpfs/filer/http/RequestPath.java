@@ -22,7 +22,7 @@ record RequestPath(EntryPath path, boolean isDirectory) {
      */
     static RequestPath of(Request request) {
         String path = request.path();
-        // Decoding replaces invalid UTF-8 with this character, so it is valid only if the request encoded it
+        // Decoding replaces invalid UTF-8 with U+FFFD, so that character is valid only if the raw path encodes it
         // explicitly.
         boolean hasInvalidUtf8 = path.indexOf(REPLACEMENT) >= 0
                 && !request.rawPath().toUpperCase(Locale.ROOT).contains(REPLACEMENT_ENCODED);

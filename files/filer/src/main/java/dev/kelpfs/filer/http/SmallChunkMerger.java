@@ -47,7 +47,7 @@ final class SmallChunkMerger {
         this.clock = clock;
     }
 
-    /** Must be called after each append. */
+    /** Merges the file's small chunks if enough have accumulated. Must be called after each append. */
     void written(EntryPath path, Entry file) {
         OptionalLong from = firstToMerge(file.getChunksList(), settings.chunkBytes());
         if (from.isEmpty()) return;

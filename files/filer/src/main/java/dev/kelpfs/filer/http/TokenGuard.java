@@ -19,7 +19,7 @@ import java.util.List;
  * <p>Source: docs/protocol/filer-http.md, Tokens.
  */
 final class TokenGuard {
-    @SuppressWarnings("StaticAssignmentOfThrowable") // has no stack trace or suppressed exceptions
+    @SuppressWarnings("StaticAssignmentOfThrowable") // The shared instance has no stack trace or suppressed exceptions.
     private static final HttpException UNAUTHORIZED = new HttpException(401, "wrong jwt");
 
     private final AccessControl access;
@@ -76,7 +76,7 @@ final class TokenGuard {
     /**
      * Checks that a path may be replaced, deleted or moved.
      *
-     * @throws HttpException 403 if it is in or above a secret directory and writes are unauthenticated
+     * @throws HttpException 403 if the path is inside or contains a secret directory and writes are unauthenticated
      */
     void requireReplaceable(EntryPath path) {
         if (SecretDirectories.contains(path) || holdsSecrets(path))
@@ -84,7 +84,7 @@ final class TokenGuard {
     }
 
     /**
-     * Checks that a path may be moved or copied, which could make it publicly readable. Throws like
+     * Checks that a path may be the source of a move or copy, which could make secrets publicly readable. Throws like
      * {@link #requireReadable}.
      */
     void requireTreeReadable(EntryPath path) {
@@ -92,7 +92,9 @@ final class TokenGuard {
             requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
     }
 
-    /** Returns whether a secret directory lies below the path. Excludes the root, which is never modified itself. */
+    /**
+     * Returns whether the path contains a secret directory. Returns false for the root, which is never modified itself.
+     */
     private static boolean holdsSecrets(EntryPath path) {
         return !path.isRoot() && !SecretDirectories.below(path).isEmpty();
     }

@@ -56,7 +56,10 @@ final class TusHandler {
         this.random = random;
     }
 
-    /** Handles a request, including its errors, because every response must carry the protocol version. */
+    /**
+     * Handles a request. Errors are converted to responses here, because every response must carry the
+     * {@code Tus-Resumable} header.
+     */
     Response respond(Request request) {
         try {
             return dispatch(request).header(RESUMABLE, TusHeaders.VERSION);

@@ -27,7 +27,7 @@ final class TusHeaders {
             long value = Long.parseLong(text);
             if (value >= 0) return OptionalLong.of(value);
         } catch (NumberFormatException notANumber) {
-            // Rejected below, like a negative value.
+            // Fall through to the error below.
         }
         throw new HttpException(400, header + " must be a number of bytes, got \"" + text + "\"");
     }

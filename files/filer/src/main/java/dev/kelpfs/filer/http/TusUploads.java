@@ -31,7 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class TusUploads {
     private static final int FILE_MODE = 0644;
-    /** Bytes per commit, which bounds the data lost if the filer crashes. */
+    /** Maximum number of bytes between commits, which bounds the data lost if the filer crashes. */
     private static final long COMMIT_INTERVAL_BYTES = 64 << 20;
 
     private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
@@ -149,7 +149,10 @@ final class TusUploads {
         manifestWriter.written(file.target(), written);
     }
 
-    /** Backdates the file's creation time, because its TTL must start with that of its oldest data. */
+    /**
+     * Backdates the file's creation time to the start of the upload, so that the entry does not outlive its oldest
+     * chunks.
+     */
     private Entry created(Entry file, long seconds) throws NamespaceException {
         Entry newEntry = file.toBuilder()
                 .setAttributes(file.getAttributes().toBuilder().setCrtime(seconds))
@@ -173,7 +176,7 @@ final class TusUploads {
             try {
                 namespace.delete(path, DeleteOptions.DEFAULT.recursively());
             } catch (NamespaceException busy) {
-                // The next sweep deletes it.
+                // The next sweep will retry the delete.
             }
         }
     }

@@ -6,7 +6,10 @@ import java.time.Duration;
 
 /** Throttles requests with a body while too many are in flight. Thread-safe. */
 final class UploadLimits {
-    /** Generous, because most clients abandon a rejected upload. The wait ends early if the client disconnects. */
+    /**
+     * Maximum time that an upload waits for admission. It is long because most clients do not retry a rejected upload.
+     * The wait ends early if the client disconnects.
+     */
     private static final Duration MAX_WAIT = Duration.ofMinutes(10);
 
     private final InFlightLimiter uploads;
@@ -15,7 +18,7 @@ final class UploadLimits {
         uploads = new InFlightLimiter(limits.uploadBytes(), limits.uploads(), MAX_WAIT, () -> {});
     }
 
-    /** Wraps a handler so that it receives uploads only once the limits allow. */
+    /** Wraps a handler so that each upload waits until it fits within the in-flight limits. */
     BlockingHandler limiting(BlockingHandler handler) {
         if (!uploads.isLimited()) return handler;
         return request -> {

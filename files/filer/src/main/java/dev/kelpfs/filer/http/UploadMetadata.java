@@ -25,7 +25,7 @@ record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> heade
     static final UploadMetadata UNKNOWN = new UploadMetadata("", ByteString.EMPTY, Map.of());
 
     private static final String OCTET_STREAM = "application/octet-stream";
-    /** The default type sent by curl and wget, which is treated as unknown. */
+    /** The default Content-Type sent by curl and wget. It is treated as an unknown media type. */
     private static final String CLIENT_DEFAULT_TYPE = "application/x-www-form-urlencoded";
 
     private static final int MD5_BYTES = 16;
@@ -45,7 +45,7 @@ record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> heade
         String md5 = part.contentMd5()
                 .or(() -> request.header(HttpHeaderNames.CONTENT_MD5))
                 .orElse("");
-        // The form was read without decoding, so the request's header also applies to the file.
+        // The form was not decompressed, so the request's Content-Encoding also applies to the file.
         String encoding = part.contentEncoding()
                 .or(() -> request.header(HttpHeaderNames.CONTENT_ENCODING))
                 .orElse("");
@@ -83,7 +83,7 @@ record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> heade
                     : Base64.getDecoder().decode(text);
             if (digest.length == MD5_BYTES) return ByteString.copyFrom(digest);
         } catch (IllegalArgumentException malformed) {
-            // Rejected below.
+            // Fall through to the error below.
         }
         throw new HttpException(400, "Content-MD5 must be 16 bytes in base64 or hex, got \"" + text + "\"");
     }

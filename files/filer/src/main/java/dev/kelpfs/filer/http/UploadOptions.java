@@ -37,11 +37,11 @@ record UploadOptions(
         boolean overwrites) {
     private static final int DEFAULT_MODE = 0660;
     private static final int MAX_MODE = 0777;
-    /** 1 EiB, so that size arithmetic cannot overflow. */
+    /** Maximum write offset (1 EiB), chosen so that size arithmetic cannot overflow. */
     private static final long MAX_OFFSET = 1L << 60;
 
     private static final int MEBIBYTE = 1 << 20;
-    /** Limited because chunks are held in memory during upload. */
+    /** Maximum chunk size in MiB. Chunks are buffered in memory during an upload. */
     private static final int MAX_CHUNK_MEBIBYTES = 64;
 
     /**
@@ -109,7 +109,7 @@ record UploadOptions(
     }
 
     /**
-     * Returns the content write parameters that the request specifies.
+     * Returns the {@link WriteSpec} for these options.
      *
      * @param expectedBytes the maximum content length, or -1 if unknown
      */
@@ -172,7 +172,7 @@ record UploadOptions(
             long offset = Long.parseLong(text);
             if (offset >= 0 && offset <= MAX_OFFSET) return OptionalLong.of(offset);
         } catch (NumberFormatException notANumber) {
-            // Rejected below, like a negative value.
+            // Fall through to the error below.
         }
         throw new HttpException(
                 400, "offset must be a number of bytes from 0 to " + MAX_OFFSET + ", got \"" + text + "\"");
@@ -184,7 +184,7 @@ record UploadOptions(
             if (mebibytes == 0) return defaultBytes;
             if (mebibytes > 0) return Math.min(mebibytes, MAX_CHUNK_MEBIBYTES) * MEBIBYTE;
         } catch (NumberFormatException notANumber) {
-            // Rejected below, like a negative value.
+            // Fall through to the error below.
         }
         throw new HttpException(400, "maxMB must be a chunk size in MiB, got \"" + text + "\"");
     }
@@ -196,7 +196,7 @@ record UploadOptions(
             int mode = Integer.parseInt(text, 8);
             if (mode >= 0 && mode <= MAX_MODE) return Optional.of(mode);
         } catch (NumberFormatException notANumber) {
-            // Rejected below, like an out-of-range value.
+            // Fall through to the error below.
         }
         throw new HttpException(400, "mode must be an octal number from 0 to 777, got \"" + text + "\"");
     }

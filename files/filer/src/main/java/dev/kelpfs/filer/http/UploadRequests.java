@@ -77,10 +77,10 @@ final class UploadRequests {
     }
 
     /**
-     * Returns the body of a PUT.
+     * Returns the body of a PUT request. A body that has a multipart Content-Type but does not start with the boundary
+     * is treated as a raw file.
      *
-     * @throws HttpException 400 if it is a form, as sent by {@code curl -X PUT -F}; a file that has the form media type
-     *     but does not start like a form is accepted
+     * @throws HttpException 400 if the body is a multipart form, as sent by {@code curl -X PUT -F}
      */
     private static InputStream putBody(Request request) throws IOException {
         InputStream body = new BodyInputStream(request.body());
@@ -202,7 +202,10 @@ final class UploadRequests {
         return new Receipt(name, bytes, written.content().md5());
     }
 
-    /** Responds with the first file, as SeaweedFS does, plus a list of all files if there are several. */
+    /**
+     * Builds the 201 response. As in SeaweedFS, it describes the first file; a multi-file upload also gets a list of
+     * all files.
+     */
     private static Response created(Request request, List<Receipt> receipts) {
         Receipt first = receipts.getFirst();
         JsonObject json = first.json();

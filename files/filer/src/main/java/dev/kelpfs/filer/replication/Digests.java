@@ -18,7 +18,7 @@ import java.security.NoSuchAlgorithmException;
 
 /** Computes the directory digests used to compare the metadata of two filers. */
 public final class Digests {
-    /** Receives the digests. */
+    /** Callback that receives each directory digest. */
     @FunctionalInterface
     public interface Receiver {
         void accept(DirectoryDigest digest) throws IOException;

@@ -16,8 +16,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Copies a running filer's metadata into a store, follows its changes, and compares the two. Anything already copied is
- * kept if the copy is aborted. Not thread-safe.
+ * Copies a running filer's metadata into a local store, keeps the store in sync, and verifies it against the filer. An
+ * aborted copy keeps the entries copied so far. Not thread-safe.
  */
 public final class MetadataCopy implements AutoCloseable {
     private static final Duration RECHECK_INTERVAL = Duration.ofMillis(200);
@@ -46,8 +46,8 @@ public final class MetadataCopy implements AutoCloseable {
     }
 
     /**
-     * Copies everything and then follows changes in the background until closed, waiting whenever the filer is
-     * unreachable. {@link #status} reports progress.
+     * Starts a background thread that copies all metadata and then follows changes until closed, retrying while the
+     * filer is unreachable. {@link #status} reports progress.
      */
     public void follow() {
         follower.start();
@@ -58,7 +58,7 @@ public final class MetadataCopy implements AutoCloseable {
         return follower.status().getApplied();
     }
 
-    /** Returns the store's replication lag and what it is waiting for. */
+    /** Returns the replication status, including the lag and any current error. */
     public FollowedFiler status() {
         return follower.status();
     }
@@ -116,7 +116,7 @@ public final class MetadataCopy implements AutoCloseable {
             return digests.hasNext();
         } catch (StatusRuntimeException failed) {
             throw new IOException(
-                    "comparison with filer " + filer + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+                    "failed to compare metadata with filer " + filer + ": " + GrpcStatusText.of(failed.getStatus()), failed);
         }
     }
 

@@ -43,8 +43,8 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
     }
 
     /**
-     * Returns why a filer with this store must not serve alongside filers that have separate stores, or empty if there
-     * are none.
+     * Returns an error message if another filer in the cluster has a different metadata store, or empty if there is no
+     * such conflict.
      */
     Optional<String> conflict(int signature) {
         return list().stream()
@@ -64,7 +64,7 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
                             .getSignature()
                     != signature;
         } catch (StatusRuntimeException unreachable) {
-            // The masters also list filers that have just died, such as this one before its restart.
+            // The masters may still list a filer that just died, such as this filer's previous process.
             return false;
         }
     }

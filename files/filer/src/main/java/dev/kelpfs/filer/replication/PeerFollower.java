@@ -46,12 +46,12 @@ final class PeerFollower implements AutoCloseable {
     private long savedNanos;
     private volatile int signature;
     private volatile ReceivedStates states;
-    /** Number of changes applied on earlier streams. */
+    /** Number of changes applied from previous streams. */
     private final AtomicLong appliedBefore = new AtomicLong();
 
     private volatile long completeNanos;
     private volatile boolean wasComplete;
-    /** Arrival time of this stream's latest mark, or 0 if there has been none. */
+    /** Ticker time at which the current stream last passed a sync mark, or 0 if it has not passed one yet. */
     private long markTicks;
     /** Time at which the last message was received or applied. */
     private volatile long messageNanos;
@@ -132,7 +132,10 @@ final class PeerFollower implements AutoCloseable {
         }
     }
 
-    /** Cancels the copy if the stream goes idle. Messages arrive regularly no matter how much there is to copy. */
+    /**
+     * Cancels the copy if the stream goes idle. A healthy peer sends messages regularly, however large the namespace
+     * is.
+     */
     private void cancelWhenIdle(Context.CancellableContext copying) {
         try {
             while (parts.ticker().since(messageNanos).compareTo(IDLE_TIMEOUT) < 0)
@@ -146,8 +149,8 @@ final class PeerFollower implements AutoCloseable {
     /**
      * Opens a stream to the peer and applies its messages.
      *
-     * @param once whether to return as soon as everything that existed at the start has been applied
-     * @return the reason the stream ended, or empty once caught up
+     * @param stopWhenCaughtUp whether to return as soon as this filer has caught up to the start of the stream
+     * @return the reason the stream ended, or an empty string once caught up
      */
     private String follow(boolean once) throws NamespaceException, IOException {
         ManagedChannel channel = parts.channels().to(address);
@@ -207,7 +210,7 @@ final class PeerFollower implements AutoCloseable {
         long position = states.apply(message);
         messageNanos = parts.ticker().nanos();
         if (message.getComplete() || message.getPassedMark()) {
-            // An incomplete stream only guarantees the state as of the previous mark.
+            // Unless the peer reports that we are fully caught up, we are only in sync as of the previous mark.
             wasComplete |= message.getComplete() || markTicks != 0;
             completeNanos = message.getComplete() ? messageNanos : markTicks;
             markTicks = messageNanos;
@@ -238,8 +241,8 @@ final class PeerFollower implements AutoCloseable {
     }
 
     /**
-     * Returns whether a previously followed peer still accepts this filer. A new peer cannot tell whether this filer
-     * was offline for too long.
+     * Returns whether a previously followed peer still accepts this filer. New peers do not count, because they cannot
+     * tell whether this filer was offline for too long.
      */
     boolean isAccepted() {
         return isAccepted;

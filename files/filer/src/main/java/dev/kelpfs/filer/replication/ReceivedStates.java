@@ -24,9 +24,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 
 /**
- * Applies the messages of one stream. If a directory was deleted on the peer but is not empty locally, the delete is
- * deferred until the stream is complete or has passed a later mark, because the deletes of its contents may still be in
- * flight. If the contents remain, so does the directory, and it is restored on the other filers. Not thread-safe.
+ * Applies the path states received on one replication stream. If a directory was deleted on the peer but is not empty
+ * locally, the delete is deferred until the stream is complete or has passed a later mark, because the deletes of its
+ * children may still be in flight. If the directory is still not empty then, it is kept and restored on the other
+ * filers. Not thread-safe.
  */
 final class ReceivedStates {
     private static final int MIN_PARALLEL_FILES = 8;
@@ -36,7 +37,9 @@ final class ReceivedStates {
     private final Supplier<ExecutorService> threads;
     private final List<PathState> deletedDirectories = new ArrayList<>();
     private final LongAdder applied = new LongAdder();
-    /** Number of deferred directories at the latest mark; the next field holds that mark's position. */
+    /**
+     * Number of deferred directory deletes at the latest mark. {@code markNanos} holds the log position of that mark.
+     */
     private int deletedBeforeMark;
 
     private long markNanos;
@@ -96,8 +99,8 @@ final class ReceivedStates {
     }
 
     /**
-     * Applies files in parallel. They are independent, and an external database commits many concurrent changes as fast
-     * as one.
+     * Applies file states in parallel. Files are independent of each other, and an external database commits many
+     * concurrent changes in about the time of one.
      */
     private void applyInParallel(List<PathState> files) throws NamespaceException, IOException {
         if (files.size() < MIN_PARALLEL_FILES) {

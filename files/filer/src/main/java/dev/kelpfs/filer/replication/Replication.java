@@ -56,7 +56,7 @@ public final class Replication implements AutoCloseable {
 
     private volatile boolean isClosed;
     private Optional<PeriodicTask> task = Optional.empty();
-    /** Confined to the periodic task. */
+    /** The most recently logged conflict. Accessed only by the periodic task. */
     private String reportedConflict = "";
 
     /**
@@ -71,12 +71,12 @@ public final class Replication implements AutoCloseable {
     }
 
     /**
-     * Fetches the changes of all currently reachable filers. This filer must not serve its stale metadata before that,
-     * because a client modifying a stale file would resurrect the old state on all filers. Changes from unreachable
-     * filers arrive when they recover.
+     * Catches up with all reachable filers. Must complete before this filer serves requests, because a client that
+     * modified a stale file would resurrect the old state on all filers. Changes from unreachable filers are applied
+     * when they recover.
      *
-     * @throws IOException if all filers reject this one because it was offline too long, or if there are other filers
-     *     without a group; the message gives the remedy
+     * @throws IOException if all peers reject this filer because it was offline too long, or if it has no group and
+     *     conflicts with another filer; the message explains how to fix the problem
      */
     public void catchUp() throws IOException {
         if (group.isEmpty()) {
@@ -94,7 +94,7 @@ public final class Replication implements AutoCloseable {
         }
         Set<String> addresses = new LinkedHashSet<>();
         filers.list().forEach(peer -> addresses.add(peer.toString()));
-        // The masters may not be reachable yet.
+        // Also try previously known peers, because the masters may not be reachable yet.
         parts.knownFilers().list().stream()
                 .map(KnownFiler::getAddress)
                 .filter(address -> !address.isEmpty())
@@ -121,10 +121,10 @@ public final class Replication implements AutoCloseable {
     }
 
     /**
-     * Evicts a filer that is permanently gone. Nothing waits for it any longer, and it cannot rejoin with its stale
-     * metadata.
+     * Evicts a filer that is permanently gone. This filer stops waiting for the evicted one, which cannot rejoin with
+     * its stale metadata.
      *
-     * @param filer its address, or its signature in hexadecimal
+     * @param filer the filer's address, or its signature in hexadecimal
      * @return FAILED_PRECONDITION if the filer is still responding, NOT_FOUND if it is unknown, or empty on success
      */
     public Optional<Status> forget(String filer) throws IOException {
@@ -147,7 +147,8 @@ public final class Replication implements AutoCloseable {
     }
 
     /**
-     * Returns whether the string identifies the filer. Filer lists show addresses both with and without the gRPC port.
+     * Returns whether {@code filer} is the known filer's signature or address. The address may be given with or without
+     * the gRPC port, since listings show both forms.
      */
     private static boolean matches(KnownFiler known, String filer) {
         if (filer.equals(Integer.toHexString(known.getSignature()))) return true;
@@ -202,8 +203,8 @@ public final class Replication implements AutoCloseable {
     }
 
     /**
-     * Returns why writes must be rejected, or an empty string if they are allowed. After the other filers evict this
-     * one, they would never receive its changes.
+     * Returns the reason for rejecting writes, or an empty string if writes are allowed. An evicted filer must reject
+     * writes because its peers would never receive them.
      */
     private String rejection() {
         // Do not require an active stream: applying a peer's first changes fails as long as writes are rejected.

@@ -56,7 +56,7 @@ public final class StateStream {
     private static final Duration RENAME_POLL_INTERVAL = Duration.ofMillis(20);
 
     /**
-     * The sources of the stream.
+     * The dependencies of a stream.
      *
      * @param knownFilers the registry to which the requesting filer is added
      */
@@ -73,19 +73,19 @@ public final class StateStream {
     private final LaggedPosition idlePosition;
     private long position;
     /**
-     * After this time, the peer is known to have the changes that originated there. Initially {@code Long.MAX_VALUE}.
+     * Log time after which events that originated on the peer are not sent back to it. Initially
+     * {@code Long.MAX_VALUE}.
      */
     private long sinceKnown = Long.MAX_VALUE;
-    /** Start time of the stream, by the ticker. */
+    /** Ticker time at which the stream started. */
     private final long startTicks;
     /**
-     * The log position at the start of the stream. {@code Long.MAX_VALUE} until the contents of renamed directories
-     * have their events.
+     * The log position at the start of the stream, or {@code Long.MAX_VALUE} while events for the contents of a renamed
+     * directory are still pending.
      */
     private long startPositionNanos;
     /**
-     * The position at which everything up to the latest mark has been sent. {@code Long.MAX_VALUE} while there is no
-     * mark.
+     * The log position that the stream must reach to pass the latest mark, or {@code Long.MAX_VALUE} if no mark is set.
      */
     private long markNanos = Long.MAX_VALUE;
 
@@ -116,7 +116,8 @@ public final class StateStream {
             throw new PeerRejectedException("it was offline longer than the change log retention");
         }
         knownFilers.add(request.getSignature(), "");
-        // Filers running an earlier release do not indicate that their position predates a power loss.
+        // Older releases do not report that their position predates a power loss on this filer, so detect that case
+        // here.
         if (position > log.settledNanos()) position = log.openedNanos();
         if (position == 0) position = copy();
         mark();
@@ -127,8 +128,9 @@ public final class StateStream {
     }
 
     /**
-     * Starts a stream segment that ends at the current moment, even under continuous writes. After this segment, the
-     * peer has the state as of this moment and knows which of its own changes had been applied here by then.
+     * Sets a sync mark at the current log position, so that the peer can confirm progress even under continuous writes.
+     * Once the stream passes the mark, the peer has this filer's state as of the mark and knows which of its own
+     * changes had been applied here by then.
      */
     private void mark() throws IOException {
         appliedAtMark = PeerFollower.position(store, request.getSignature());
@@ -138,7 +140,8 @@ public final class StateStream {
     /**
      * Waits for new events.
      *
-     * @param wasComplete if false, the wait also ends once the last rename has emitted its events
+     * @param wasComplete whether the peer was caught up after the last page; if not, the wait also ends once all
+     *     pending renames have emitted their events
      */
     private void awaitEvents(boolean wasComplete) throws IOException {
         long begin = ticker.nanos();
@@ -174,12 +177,12 @@ public final class StateStream {
             @Override
             public void leave(EntryPath path, Entry entry) {}
         });
-        // Another filer may still send a stale state for a path that was deleted here.
+        // Send tombstones too, because another filer may still send a stale state for a path that was deleted here.
         int[] events = new int[1];
         log.read(0, event -> {
             if (event.getTsNs() > begin) return false;
             for (EntryPath path : EventPaths.of(event)) {
-                // Events from before any filer first followed this one have no version.
+                // Paths last changed before replication was first enabled have no version.
                 if (log.version(path).equals(EntryVersion.NONE)) continue;
                 PathState state = state(path, EventNotification.getDefaultInstance());
                 if (!state.hasEntry() && state.hasVersion()) page.add(state);
@@ -197,7 +200,7 @@ public final class StateStream {
      * emitted, its old path appears non-empty on the peer.
      */
     private boolean isComplete() {
-        // Check in this order so that the events of a rename finishing in between are seen.
+        // The order of these checks matters: it catches the events of a rename that finishes between them.
         return !log.moves().isAny() && !log.isAnyAfter(position);
     }
 
@@ -217,14 +220,14 @@ public final class StateStream {
         List<PathState> states = new ArrayList<>();
         List<PathState> losses = new ArrayList<>();
         collect(changed, states, losses);
-        // Read this first, because everything applied here before this point is either in the states or makes them
-        // incomplete.
+        // Read the applied position before the completeness check: every change applied up to it is then either in this
+        // page or marks the page as incomplete.
         LogPosition applied = PeerFollower.position(store, request.getSignature());
         // Wait for in-flight writes.
         if (!log.isAnyAfter(position)) log.settledNanos();
         boolean isComplete = isComplete();
-        // Advance the position so that a long-idle filer does not appear to have been offline. Lag the current time,
-        // because the clock may be behind after a restart.
+        // Advance the position so that a long-idle filer does not appear to have been offline. Stay behind the current
+        // time, because the clock may step back after a restart.
         if (isComplete) position = Math.max(position, idlePosition.nanos());
         boolean hasPassedMark = isComplete || position >= markNanos;
         Page page = new Page(position);
@@ -273,8 +276,9 @@ public final class StateStream {
     }
 
     /**
-     * Returns whether the peer is known to have a change. It may have lost its own changes in a power loss, and this
-     * filer may still be applying some of them when the stream starts.
+     * Returns whether the peer already has an event because it originated there. Always false during an initial grace
+     * period: the peer may have lost its own changes in a power loss, and this filer may still be applying some of them
+     * when the stream starts.
      */
     private boolean isKnown(SubscribeMetadataResponse event) {
         if (sinceKnown == Long.MAX_VALUE && ticker.since(startTicks).compareTo(IN_FLIGHT_GRACE_PERIOD) >= 0)
@@ -287,8 +291,8 @@ public final class StateStream {
         EntryVersion version;
         Optional<Entry> entry;
         int attempts = 0;
-        // Read a consistent pair: a newer entry sent with this version could diverge permanently from other filers if a
-        // local power loss undid its change.
+        // Retry until the entry and version match. If a newer entry were sent with an older version and a power loss
+        // then undid the change here, the filers could diverge permanently.
         do {
             version = log.version(path);
             entry = namespace.find(path);
@@ -330,7 +334,7 @@ public final class StateStream {
             if (states.getStatesCount() >= EVENTS_PER_PAGE) flush();
         }
 
-        /** Sends the buffered states. The position is sent only with the final part. */
+        /** Sends the buffered states as a partial page. Only the last message of a page carries the log position. */
         private void flush() throws IOException {
             sender.send(states.build());
             states = PathStates.newBuilder();

@@ -7,8 +7,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * The time at which a file was read. As with Linux {@code relatime}, it is stored only if the stored access time is no
- * later than the file's last change or is a day old, so a constantly read file costs one update per day. Immutable.
+ * A file's access time. As with Linux {@code relatime}, it is persisted only if the stored access time is no later than
+ * the file's last change or is at least a day old, so a frequently read file costs one update per day. Immutable.
  *
  * <p>Source: docs/protocol/filer.md, Single entries.
  */

@@ -26,7 +26,7 @@ final class CallCompletion {
 
     private CallCompletion() {}
 
-    /** Runs the work and sends its result. */
+    /** Runs a unary call and sends its response or error. */
     static <T> void respond(StreamObserver<T> out, Callable<T> work) {
         T response;
         try {
@@ -39,13 +39,13 @@ final class CallCompletion {
         out.onCompleted();
     }
 
-    /** Work that sends its own responses. */
+    /** The body of a server-streaming call. */
     @FunctionalInterface
     interface Streaming<T> {
         void run(ResponseStream<T> out) throws Exception;
     }
 
-    /** Runs the work and completes the stream. */
+    /** Runs a server-streaming call, then completes the stream or sends the error. */
     static <T> void stream(ResponseStream<T> out, Streaming<T> work) {
         try {
             work.run(out);
@@ -56,7 +56,7 @@ final class CallCompletion {
         if (!out.isCancelled()) out.observer().onCompleted();
     }
 
-    /** Returns the code that Kelp clients receive for a failure. */
+    /** Maps an exception to the error code that Kelp clients receive. */
     static ErrorCode code(Exception failure) {
         return switch (failure) {
             case NamespaceException rejected ->
@@ -87,8 +87,8 @@ final class CallCompletion {
     }
 
     /**
-     * Returns the message for the {@code error} field of a response, and sends the code of the failure in the trailer.
-     * Streams carry many responses, so there the trailer is meaningless, and clients ignore it.
+     * Returns the message for the {@code error} field of a response, and adds the error code to the call's trailer.
+     * Clients ignore the trailer on streaming calls, because it cannot be matched to one response.
      */
     static String inBand(Exception failure) {
         ResponseTrailers.ifInCall(code(failure)::addTo);

@@ -110,8 +110,8 @@ final class ClusterCalls {
     }
 
     /**
-     * Returns the file that the data belongs to. A trailing slash means any file in that directory, as sent by
-     * {@code weed filer.copy}. SeaweedFS's Hadoop client sends a full URI.
+     * Parses the path in an assign request. A trailing slash, as sent by {@code weed filer.copy}, stands for any file
+     * in that directory. SeaweedFS's Hadoop client sends a full URI instead of a path.
      */
     private static Optional<EntryPath> file(String sent) {
         String path = URI_START.matcher(sent).replaceFirst("");
@@ -172,7 +172,7 @@ final class ClusterCalls {
     /**
      * Deletes a collection.
      *
-     * @throws NamespaceException if it contains locked objects of a bucket
+     * @throws NamespaceException if the collection's bucket contains locked objects
      */
     DeleteCollectionResponse deleteCollection(DeleteCollectionRequest request) throws NamespaceException, IOException {
         if (!request.getCollection().isEmpty()) namespace.requireDeletable(request.getCollection());

@@ -187,7 +187,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
             require(
                     request.getPiece().getContent().size() <= MAX_PIECE_BYTES,
                     "content piece (at most " + MAX_PIECE_BYTES + " bytes)");
-            // Checked before anything is stored, and again when the chunk is added.
+            // Fail fast before storing any data. The check is repeated when the chunk is added to the entry.
             Entry file = writable(namespace.find(path), path, request);
             Ttl ttl = Ttl.covering(Math.max(0, file.getAttributes().getTtlSec()));
             return files.write(
@@ -203,8 +203,8 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     }
 
     /**
-     * Returns the parameters for storing a piece as one chunk. It is not compressed, since a volume server would have
-     * to inflate all of it for every range read.
+     * Returns the {@link WriteSpec} for storing a piece as one chunk. The chunk is not compressed, because a volume
+     * server would have to decompress all of it for every range read.
      */
     static WriteSpec terms(ContentPiece piece, Ttl ttl) {
         return WriteSpec.of(WriteSpec.NOT_COMPRESSED, piece.getContent().size())

@@ -40,8 +40,9 @@ import java.time.InstantSource;
 import java.util.Map;
 
 /**
- * Handles the calls on single entries. Each response carries a log timestamp up to which it reflects all changes. The
- * timestamp is read before the entry, so the call's own event is later. Source: docs/protocol/filer.md, Single entries.
+ * Handles the single-entry RPCs. Each response carries a change log timestamp and reflects all changes up to that time.
+ * The timestamp is read before the entry is accessed, so any event that the call itself generates has a later
+ * timestamp. Source: docs/protocol/filer.md, Single entries.
  */
 final class EntryCalls {
     private final Namespace namespace;
@@ -104,7 +105,7 @@ final class EntryCalls {
         }
     }
 
-    /** Returns the errors that clients expect in the response body, and rethrows the rest. */
+    /** Converts the errors that clients expect in the response body into a response, and rethrows all others. */
     private static CreateEntryResponse respond(CreateEntryResponse.Builder response, NamespaceException rejected)
             throws NamespaceException {
         FilerError code = switch (rejected.reason()) {
@@ -149,8 +150,8 @@ final class EntryCalls {
     }
 
     /**
-     * Updates a file's access time if {@link AccessTime} considers it worth a write. A missing or write-once file is
-     * not an error.
+     * Updates a file's access time, subject to the {@code relatime} rules in {@link AccessTime}. A missing or
+     * write-once file is not an error.
      */
     TouchAccessTimeResponse touch(TouchAccessTimeRequest request)
             throws StatusException, NamespaceException, IOException {

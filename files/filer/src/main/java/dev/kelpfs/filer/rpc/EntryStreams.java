@@ -6,8 +6,8 @@ import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 
 /**
- * The {@code kelp_pb.EntriesStreams} gRPC service, which offers streaming variants of the most frequent mutations on a
- * mount. Must be closed before the port.
+ * The {@code kelp_pb.EntriesStreams} gRPC service, which offers streaming variants of the mutations that mount clients
+ * send most often. Must be closed before the gRPC server.
  *
  * <p>Source: docs/protocol/filer.md, Conditional changes.
  */

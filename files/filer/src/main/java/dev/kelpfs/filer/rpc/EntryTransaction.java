@@ -81,7 +81,10 @@ final class EntryTransaction {
         out.send(TransactionResponse.newBuilder().setOutcome(outcome).build());
     }
 
-    /** Runs one attempt. It is rerun with more locks if an entry needs a lock that is not held. */
+    /**
+     * Runs one attempt of the transaction. If the client touches an entry that is not locked yet, the transaction is
+     * retried with the additional locks.
+     */
     private boolean step(Changes changes) throws NamespaceException, IOException {
         written.clear();
         if (++attempt > 1)

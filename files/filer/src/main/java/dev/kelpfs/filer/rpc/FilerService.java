@@ -164,7 +164,8 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     }
 
     /**
-     * Runs a streaming call on a dedicated thread, because the call's thread must stay free for flow control events.
+     * Runs a streaming call on a dedicated thread, because the gRPC callback thread must stay free for flow control
+     * events.
      */
     private <T> void stream(StreamObserver<T> out, CallCompletion.Streaming<T> work) {
         ResponseStream<T> stream = new ResponseStream<>(out);
@@ -362,7 +363,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         CallCompletion.respond(out, () -> ping(request));
     }
 
-    /** Forwards the ping to the leader, which pings only servers in the cluster. */
+    /** Forwards the ping to the leader master, which only pings targets that belong to the cluster. */
     private PingResponse ping(PingRequest request) throws KelpException {
         PingResponse.Builder response = PingResponse.newBuilder().setStartTimeNs(nanos());
         if (!request.getTarget().isEmpty()) {

@@ -65,7 +65,10 @@ final class KeyValueCalls {
         }
     }
 
-    /** Returns whether the key holds the shared state of a hard link. Writing it here would bypass the path rules. */
+    /**
+     * Returns whether the key holds the shared state of a hard link. Writing such a key through KvPut would bypass the
+     * path rules.
+     */
     private boolean isLink(ByteString key) throws IOException {
         Optional<ByteString> value = store.value(key);
         try {

@@ -26,7 +26,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** Handles the calls that stream many entries, with flow control. Source: docs/protocol/filer.md, Listings. */
+/** Handles the RPCs that stream many entries, with flow control. Source: docs/protocol/filer.md, Listings. */
 final class ListingCalls {
     /** Maximum number of queued directories, at about 100 bytes each. Enough for a tree of a hundred million files. */
     private static final int MAX_QUEUED_DIRECTORIES = 1_000_000;
@@ -68,8 +68,8 @@ final class ListingCalls {
     }
 
     /**
-     * Traverses the tree breadth-first. While the directory queue is full, further directories are descended into
-     * immediately, which bounds memory use. A directory always precedes its contents.
+     * Traverses the tree breadth-first, falling back to depth-first while the directory queue is full in order to bound
+     * memory use. A directory is always sent before its contents.
      */
     void traverse(TraverseBfsMetadataRequest request, ResponseStream<TraverseBfsMetadataResponse> out)
             throws StatusException, NamespaceException, IOException {
@@ -128,7 +128,7 @@ final class ListingCalls {
         moved.leave(to, entry);
     }
 
-    /** Receives the messages of a rename. */
+    /** Callback that receives a message for each step of a rename. */
     @FunctionalInterface
     interface MovedEntries {
         void send(StreamRenameEntryResponse moved) throws IOException;

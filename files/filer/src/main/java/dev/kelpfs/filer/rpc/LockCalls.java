@@ -28,7 +28,7 @@ import java.util.Optional;
 
 /** Handles the lock calls. Source: docs/protocol/filer.md, Named locks, File locks. */
 final class LockCalls {
-    /** Higher generations would leave no headroom for subsequent grants. */
+    /** Maximum accepted lock generation, which leaves headroom for later increments without overflow. */
     private static final long MAX_GENERATION = Long.MAX_VALUE / 2;
 
     private final NamedLocks named;
@@ -70,7 +70,7 @@ final class LockCalls {
         }
     }
 
-    /** Takes over locks from another filer that is leaving or handing them off. */
+    /** Takes over the locks handed off by another filer, for example one that is shutting down. */
     TransferLocksResponse transfer(TransferLocksRequest request) throws StatusException, IOException {
         for (Lock lock : request.getLocksList()) requireComplete(lock);
         named.takeOver(request.getLocksList());

@@ -53,7 +53,7 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
                     .setReason(String.valueOf(rejected.getMessage()))
                     .build();
         } finally {
-            // Non-empty only if the request failed before the commit was attempted.
+            // The list is non-empty only if the request failed before the commit was attempted.
             files.discard(stored);
         }
     }
@@ -74,7 +74,7 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
                 throw new NamespaceException(
                         Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
             }
-            // Checked before anything is stored, and again when the chunks are added.
+            // Fail fast before storing any data. The check is repeated when the chunks are added to the entry.
             ModifiedEntry.of(seen.toBuilder().clearContent().build(), request, List.of());
             Ttl ttl = Ttl.covering(Math.max(0, seen.getAttributes().getTtlSec()));
             boolean dropsAll = request.hasCutTo() && request.getCutTo() == 0;
@@ -120,8 +120,8 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
     }
 
     /**
-     * Runs the commit and takes ownership of the chunks, clearing the list. They are deleted only if the commit
-     * definitely failed.
+     * Runs the commit, taking ownership of the chunks and clearing {@code stored}. The chunks are deleted only if the
+     * commit definitely failed.
      */
     private Written commit(List<FileChunk> stored, ContentCommit.Step<WrittenContent, Written, NamespaceException> step)
             throws NamespaceException, IOException {
@@ -131,7 +131,7 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
         return ContentCommit.run(content, unused -> files.discard(unused.chunks()), prepared -> prepared, step);
     }
 
-    /** Rewrites the entry durably, which also syncs earlier writes. */
+    /** Rewrites the unchanged entry with fsync, which also makes earlier writes durable. */
     private static Entry syncUnchanged(Changes changes, EntryPath path) throws NamespaceException, IOException {
         Entry file = changes.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
         return changes.create(path, file, WriteOptions.DEFAULT.withSameContent().durably());

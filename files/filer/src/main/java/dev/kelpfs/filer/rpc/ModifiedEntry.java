@@ -71,7 +71,7 @@ final class ModifiedEntry {
             chunks = truncate(chunks, size, request.getPath());
         }
         long shift = request.hasAppendedAt() ? size - request.getAppendedAt() : 0;
-        // Client clocks differ, so arrival order determines which chunk is visible.
+        // Client clocks may be skewed, so force increasing timestamps: the chunk that arrives last wins.
         long latest =
                 chunks.stream().mapToLong(FileChunk::getModifiedTsNs).max().orElse(0);
         for (FileChunk chunk : added) {

@@ -115,7 +115,7 @@ final class MutationStream {
         }
     }
 
-    /** Sets an error. Clients expect the response type that matches their request, even for errors. */
+    /** Sets an error on the response. Clients expect the response type that matches their request, even for errors. */
     private static void fail(
             StreamMutateEntryRequest request, StreamMutateEntryResponse.Builder response, String reason, int errno) {
         response.setError(reason).setErrno(errno);

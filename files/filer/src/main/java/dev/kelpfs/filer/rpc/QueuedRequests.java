@@ -17,7 +17,10 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
     private static final int MAX_QUEUED = 64;
 
     private final ServerCallStreamObserver<?> call;
-    /** An empty element marks the end: the client has finished sending or the connection was lost. */
+    /**
+     * Pending requests. An empty {@code Optional} marks the end of the stream: the client has finished sending or the
+     * connection was lost.
+     */
     private final BlockingQueue<Optional<Q>> queue = new ArrayBlockingQueue<>(MAX_QUEUED + 1);
 
     /**
@@ -41,7 +44,7 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
         queue.add(Optional.empty());
     }
 
-    /** Ends the queue. Requests received before the connection was lost are still handled. */
+    /** Marks the end of the stream. Requests received before the connection was lost are still handled. */
     @Override
     public void onError(Throwable failure) {
         queue.add(Optional.empty());

@@ -7,7 +7,7 @@ import java.time.Duration;
 
 /**
  * Sends the responses of one call with backpressure: the sending thread blocks on slow clients, so responses cannot
- * exhaust memory. Create it while accepting the call, then use it from a single other thread.
+ * exhaust memory. Must be created in the gRPC handler method and then used from a single worker thread.
  */
 final class ResponseStream<T> {
     /** A client that makes no progress for this long is treated as disconnected. */

@@ -58,7 +58,8 @@ final class SubscriptionCalls {
             new Subscription(log, ticker, request, out::send)
                     .run(() -> place.isReplaced() || out.isCancelled() || isStopping.getAsBoolean());
         }
-        // Otherwise the subscriber would mistake this for the end of the requested events.
+        // Fail the call on shutdown; a normal completion would tell the subscriber that it has received all requested
+        // events.
         if (isStopping.getAsBoolean())
             throw Status.UNAVAILABLE.withDescription("filer is shutting down").asException();
     }

@@ -33,8 +33,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Runs several gateway mutations as one transaction. If one is rejected, the preceding ones are kept. Source:
- * docs/protocol/filer.md, Object transactions.
+ * Runs several gateway mutations as one transaction. If a mutation is rejected, the preceding mutations are still
+ * committed. Source: docs/protocol/filer.md, Object transactions.
  */
 final class TransactionCalls {
     private final Namespace namespace;
@@ -140,8 +140,8 @@ final class TransactionCalls {
     }
 
     /**
-     * Updates an entry that points to the first (or last) entry in a directory, such as the latest version of an
-     * object.
+     * Recomputes a pointer entry so that it refers to the first (or last) entry in a directory, such as the latest
+     * version of an object.
      */
     private static void recompute(EntryPath path, Entry pointer, Recompute rule, Changes changes, WriteOptions options)
             throws NamespaceException, IOException {

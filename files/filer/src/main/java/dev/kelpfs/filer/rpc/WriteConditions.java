@@ -19,7 +19,10 @@ import java.util.Optional;
  * docs/protocol/filer.md, Write conditions.
  */
 final class WriteConditions {
-    /** Attribute holding the ETag of gateway objects, which takes precedence over the one computed from the data. */
+    /**
+     * Extended attribute in which the S3 gateway stores an object's ETag. It takes precedence over the ETag computed
+     * from the data.
+     */
     private static final String GATEWAY_TAG = "Seaweed-X-Amz-ETag";
 
     private static final String WEAK = "W/";
@@ -89,8 +92,8 @@ final class WriteConditions {
     }
 
     /**
-     * Returns whether the entry is under retention. One attribute holds the end time in seconds, and another whether
-     * retention is enabled.
+     * Returns whether the entry is under retention. The clause names two extended attributes: the retain-until time in
+     * epoch seconds, and an optional flag that enables retention.
      */
     private boolean isRetained(Clause clause, Entry entry) {
         boolean isEnabled = clause.getGateKey().isEmpty()

@@ -502,7 +502,7 @@ class FilesOverHttpIT {
     void explainsPlacementFailure() throws IOException {
         RawResponse response = send("PUT", "/copied?replication=001", "x");
         assertThat(response.status()).isEqualTo(507);
-        assertThat(response.text()).contains("replication 001 needs 2 servers in one rack, 1 is known");
+        assertThat(response.text()).contains("replication 001 needs 2 servers in one rack, but only 1 is known");
         assertThat(send("GET", "/copied", "").status()).isEqualTo(404);
     }
 

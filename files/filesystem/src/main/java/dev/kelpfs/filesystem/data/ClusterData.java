@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The data of a filer's files in its cluster.
+ * Cluster-backed implementation of {@link StoredData}.
  *
  * @param masters a client that fails fast, because other requests wait on its calls
  * @param group the group of filers that share this namespace; may be empty
@@ -61,7 +61,8 @@ public record ClusterData(
         try {
             List<KnownNames> registered = masters.filers();
             if (!registered.isEmpty()) return registered.stream().allMatch(names -> sharesNamespace(names.getFiler()));
-            // With the calls in this order, a filer that joins in between counts as foreign.
+            // List our own group first, so that a filer that joins between the two calls is treated as having a
+            // separate namespace.
             Set<String> known = filers(group);
             return known.containsAll(filers(EVERY_GROUP));
         } catch (IOException unknown) {
@@ -70,8 +71,8 @@ public record ClusterData(
     }
 
     /**
-     * Returns whether a filer shares this namespace. Filers in a group replicate from each other; one without a group
-     * is standalone, even alongside SeaweedFS filers.
+     * Returns whether a filer shares this namespace. Filers in a group replicate from each other; a filer without a
+     * group is standalone, even if the cluster also has SeaweedFS filers.
      */
     private boolean sharesNamespace(RegisteredFiler other) {
         return other.getStore() == store
@@ -107,8 +108,8 @@ public record ClusterData(
     }
 
     /**
-     * Counts the files in a collection, counting replicas once. Erasure-coded volumes are old, so they cannot have been
-     * created by a new bucket.
+     * Counts the files in a collection, counting replicas once. An erasure-coded volume is treated as holding a huge
+     * number of files, because it is too old to belong to a new bucket.
      */
     private long count(String collection) throws IOException {
         Map<Integer, Long> files = new HashMap<>();
@@ -139,7 +140,10 @@ public record ClusterData(
                 .toList();
     }
 
-    /** Copies the chunks as stored, so encrypted data needs no key. Manifests are resolved. */
+    /**
+     * Copies the chunks in their stored form, so encrypted data is copied without being decrypted. Manifests are
+     * expanded into their chunks.
+     */
     @Override
     public List<FileChunk> copy(EntryPath path, List<FileChunk> old, Ttl ttl) throws IOException {
         List<FileChunk> all = new ArrayList<>();
@@ -166,7 +170,7 @@ public record ClusterData(
             content = in.readAllBytes();
         }
         FileId copy = chunks.put(new StoredForm(content, false, false), place);
-        // Unencrypted data was inflated when it was read.
+        // Unencrypted chunks are decompressed on read, so only encrypted copies stay compressed.
         return chunk.toBuilder()
                 .clearFid()
                 .setFileId(copy.toString())

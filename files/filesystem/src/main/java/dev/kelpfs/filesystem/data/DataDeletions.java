@@ -51,9 +51,9 @@ public final class DataDeletions implements AutoCloseable {
             Thread.ofVirtual().name("kelp-filer-deletions").unstarted(this::run);
     private final KnownFilers knownFilers;
     private final ReferencedChunkCheck referenceCheck;
-    /** Number of the last record attempted. */
+    /** Sequence number of the last journal record attempted. */
     private long position;
-    /** Number of the last record scanned for a collection deletion. */
+    /** Sequence number of the last journal record scanned for collection deletions. */
     private long searched;
     /** Whether some deletions failed. They are retried at {@link #retryAtNanos}. */
     private boolean hasFailures;
@@ -61,7 +61,7 @@ public final class DataDeletions implements AutoCloseable {
     private long retryAtNanos;
     private Duration backoff = INITIAL_BACKOFF;
 
-    /** Records that are processed together, with their numbers. */
+    /** A batch of journal records and their sequence numbers. */
     private record Batch(List<Long> numbers, List<DataDeletion> deletions) {
         Batch() {
             this(new ArrayList<>(), new ArrayList<>());
@@ -80,13 +80,13 @@ public final class DataDeletions implements AutoCloseable {
         }
     }
 
-    /** Deletes data. */
+    /** Deletes data from the volume servers. */
     @FunctionalInterface
     interface Servers {
         /**
-         * Deletes the data of each deletion.
+         * Executes a batch of deletions.
          *
-         * @return for each deletion, the reason some data may remain, or empty if all of it was deleted
+         * @return one result per deletion: an error message if some data may remain, or empty on success
          */
         List<Optional<String>> delete(List<DataDeletion> deletions);
     }
@@ -209,7 +209,7 @@ public final class DataDeletions implements AutoCloseable {
         return true;
     }
 
-    /** Drops the collection deletions of buckets that another filer has recreated. */
+    /** Skips deleting a collection if another filer has since recreated its bucket. */
     private List<DataDeletion> withoutBuckets(List<DataDeletion> deletions) throws IOException {
         List<DataDeletion> safe = new ArrayList<>();
         for (DataDeletion deletion : deletions) {
@@ -236,7 +236,10 @@ public final class DataDeletions implements AutoCloseable {
         backoff = longer.compareTo(MAX_BACKOFF) < 0 ? longer : MAX_BACKOFF;
     }
 
-    /** Returns the next records up to the given position, with any chunks that are referenced again marked as kept. */
+    /**
+     * Returns the next batch of deletions up to the given log position. Chunks that have been referenced again are
+     * marked to be kept.
+     */
     private Batch due(long deletable) throws IOException {
         Batch pending = new Batch();
         store.read(

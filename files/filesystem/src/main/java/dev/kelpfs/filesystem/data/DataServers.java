@@ -42,16 +42,16 @@ final class DataServers {
     }
 
     /**
-     * The files to remove for one deletion.
+     * The file ids to remove for one deletion.
      *
-     * @param lists the manifests, which are deleted last because a retry needs their chunk lists
+     * @param manifestIds the manifest chunks, which are deleted last because a retry needs to read them
      */
     private record Plan(Set<FileId> data, Set<FileId> lists) {}
 
     /**
-     * Deletes the data of each deletion.
+     * Executes a batch of deletions.
      *
-     * @return for each deletion, the reason some data may remain, or empty if all of it was deleted
+     * @return one result per deletion: an error message if some data may remain, or empty on success
      */
     List<Optional<String>> delete(List<DataDeletion> deletions) {
         List<Optional<String>> problems = new ArrayList<>();
@@ -89,7 +89,10 @@ final class DataServers {
                 }));
     }
 
-    /** Returns whether the manifest is gone. If so, an earlier attempt deleted it after all the chunks it listed. */
+    /**
+     * Returns whether the manifest is already deleted. Manifests are deleted last, so in that case an earlier attempt
+     * has also deleted all of its chunks.
+     */
     private boolean isDeleted(FileChunk manifest) throws IOException {
         Optional<FileId> id = ChunkIds.of(manifest);
         return id.isEmpty() || client.info(id.get()).isEmpty();
@@ -102,7 +105,10 @@ final class DataServers {
         LOG.info("deleted collection {} along with its bucket", name);
     }
 
-    /** Batch-deletes the selected files of every plan that has no error so far. */
+    /**
+     * Deletes, in one batch, the file ids that {@code part} selects from each plan, skipping plans that have already
+     * failed.
+     */
     private void delete(List<Plan> plans, Function<Plan, Set<FileId>> part, List<Optional<String>> problems) {
         Set<FileId> ids = new HashSet<>();
         for (int i = 0; i < plans.size(); i++) {

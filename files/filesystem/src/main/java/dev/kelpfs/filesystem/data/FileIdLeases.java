@@ -24,18 +24,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reserves ids for small chunks in batches, so that one master request and one store write serve many chunks. The batch
- * size grows with the write rate. All ids are recorded before use ({@link ChangeLog#beginUploads}), so orphaned data is
- * deleted even after a crash. Thread-safe; calls may block.
+ * Reserves file ids for small chunks in batches, so that one master request and one store write serve many chunks. The
+ * batch size grows with the write rate. All ids are registered as pending uploads before use
+ * ({@link ChangeLog#beginUploads}), so orphaned data is deleted even after a crash. Thread-safe; calls may block.
  */
 public final class FileIdLeases implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FileIdLeases.class);
-    /** For larger chunks, the master request is cheap compared to storing them, and their volumes fill up sooner. */
+    /**
+     * Maximum chunk size that uses leased ids. Larger chunks get their own master request, because it is cheap relative
+     * to the upload and they fill volumes faster.
+     */
     private static final int SMALL_BYTES = 256 << 10;
 
     private static final int MAX_BATCH_SIZE = 1024;
     private static final int MAX_PLACEMENTS = 256;
-    /** Kept short because a volume may fill up or move in the meantime. */
+    /** Lifetime of a lease. Kept short because its volume may fill up or be moved. */
     private static final Duration LEASE_TTL = Duration.ofSeconds(10);
 
     private final KelpClient client;
@@ -68,9 +71,14 @@ public final class FileIdLeases implements AutoCloseable {
 
         @GuardedBy("lock")
         long startNanos;
-        /** Whether each id needs its own token, and therefore its own request. Not guarded by the lock. */
+        /**
+         * Whether the master issues write tokens, in which case each id needs its own assign request. Not guarded by
+         * the lock.
+         */
         volatile boolean hasTokens;
-        /** The most recent failure, which is rethrown to all threads that were waiting for that request. */
+        /**
+         * The most recent assign failure, which is rethrown to all threads that were waiting for the failed request.
+         */
         @GuardedBy("lock")
         @Nullable
         IOException failure;
@@ -79,13 +87,13 @@ public final class FileIdLeases implements AutoCloseable {
         long failedNanos;
     }
 
-    /** Returns an id for a chunk of the given size, already recorded as an upload. */
+    /** Returns a file id for a chunk of the given size, already registered as a pending upload. */
     Assignment next(Placement placement, int bytes) throws IOException {
         if (bytes > SMALL_BYTES) return reserve(placement, 1).getFirst();
         if (leases.size() >= MAX_PLACEMENTS && !leases.containsKey(placement)) close();
         Lease lease = leases.computeIfAbsent(placement, unused -> new Lease());
         if (lease.hasTokens) {
-            // Do not hold the lock, or every upload would wait for the requests of all the others.
+            // Assign outside the lock so that concurrent uploads are not serialized.
             Assignment single = reserve(placement, 1).getFirst();
             lease.hasTokens = !single.token().isEmpty();
             return single;
@@ -100,8 +108,8 @@ public final class FileIdLeases implements AutoCloseable {
             boolean isExpired = ticker.since(lease.startNanos).compareTo(LEASE_TTL) > 0;
             if (isExpired) release(lease);
             if (lease.ids.isEmpty()) {
-                // Each thread waiting for the lock needs an id. With doubling alone, 64 waiters would need seven
-                // requests.
+                // Reserve an id for every thread waiting on the lock. Doubling the batch size alone would take seven
+                // requests to serve 64 waiters.
                 long needed = 1L + lease.lock.getQueueLength();
                 lease.group = Math.clamp(Math.max(isExpired ? 1 : 2L * lease.group, needed), 1, MAX_BATCH_SIZE);
                 fill(lease, placement);
@@ -127,7 +135,7 @@ public final class FileIdLeases implements AutoCloseable {
         }
     }
 
-    /** Releases the reserved ids of a placement after their volume rejected one. */
+    /** Releases the reserved ids of a placement. Called after a write to their volume has failed. */
     void release(Placement placement) {
         Lease lease = leases.get(placement);
         if (lease == null) return;
@@ -158,7 +166,8 @@ public final class FileIdLeases implements AutoCloseable {
         Assignment group = client.assign(placement, count);
         List<Assignment> ids = new ArrayList<>();
         ids.add(group);
-        // A token is valid only for ids that share the first one's cookie, which would make them guessable.
+        // The token covers only ids with the same cookie, and sharing a cookie would make the ids guessable, so do not
+        // batch with tokens.
         for (int i = 1; i < group.count() && group.token().isEmpty(); i++) {
             FileId id = new FileId(group.first().volume(), group.first().key().plus(i), new Cookie(random.nextInt()));
             ids.add(new Assignment(id, 0, 1, group.servers(), "", placement));

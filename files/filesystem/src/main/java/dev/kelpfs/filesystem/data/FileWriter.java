@@ -20,8 +20,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Writes files for the in-process filer, whether they arrive over HTTP, gRPC or a gateway. Anything the writer leaves
- * unspecified is determined by the path rules. Thread-safe.
+ * Writes files for the in-process filer, whether they arrive over HTTP, gRPC or a gateway. Options that the caller
+ * leaves unset come from the path rules. Thread-safe.
  */
 public final class FileWriter {
     /** Configuration files are stored inline in their entries, so that they can be read without volume servers. */
@@ -76,7 +76,7 @@ public final class FileWriter {
     }
 
     /**
-     * Stores one part of a file whose entry is written later, with all its parts. If that fails, the caller must
+     * Stores one part of a multipart file, whose entry is written later. If writing the entry fails, the caller must
      * {@link #discard} the part.
      */
     public WrittenContent store(EntryPath path, InputStream in, WriteSpec terms) throws IOException {
@@ -124,7 +124,7 @@ public final class FileWriter {
     private int inlineBelowBytes(EntryPath path, WriteSpec terms) {
         if (terms.inlining() == Inlining.NONE) return 0;
         if (terms.inlining() == Inlining.WANTED || path.isBelow(CONFIG_DIRECTORY)) return WriteSpec.MAX_INLINE_BYTES;
-        // An explicit placement means that the writer wants the data stored there, not inline.
+        // An explicit placement means that the caller wants the data on volume servers, not inline.
         if (!terms.place().equals(WriteSpec.Place.ANY)) return 0;
         return Math.min(WriteSpec.MAX_INLINE_BYTES, settings.inlineBelowBytes);
     }

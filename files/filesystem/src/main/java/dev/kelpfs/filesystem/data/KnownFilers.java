@@ -30,11 +30,14 @@ import org.slf4j.LoggerFactory;
 public final class KnownFilers {
     private static final Logger LOG = LoggerFactory.getLogger(KnownFilers.class);
     private static final ByteString KEY = ByteString.copyFromUtf8("kelp.filers");
-    /** Grace period for clients that have read an entry and are writing its data into another one. */
+    /**
+     * Delay before data is deleted, which protects clients that have read an entry and are about to reference its
+     * chunks from another entry.
+     */
     private static final Duration DELETION_GRACE_PERIOD = Duration.ofSeconds(30);
-    /** Maximum lag of the persisted positions. */
+    /** Maximum amount by which a peer's persisted position may lag its confirmed position. */
     private static final long CHECKPOINT_INTERVAL_NANOS = Duration.ofHours(1).toNanos();
-    /** Grace period after startup within which a live filer will have reported its position. */
+    /** Time allowed after startup for live peers to report their positions before any peer is evicted. */
     private static final Duration STARTUP_GRACE_PERIOD = Duration.ofHours(1);
 
     private final ChangeLog log;
@@ -64,14 +67,13 @@ public final class KnownFilers {
     /**
      * Loads the persisted state.
      *
-     * @param isInGroup whether this filer replicates from others. A filer without a group never hears back from a copy
-     *     of its metadata, such as one created by filer.migrate. It therefore registers no new filers, because its
-     *     deletions would wait for them until they are evicted
+     * @param isInGroup whether this filer replicates from others. A filer without a group registers no new peers: a
+     *     follower such as filer.migrate never acknowledges changes, so it would block deletions until evicted
      */
     public static KnownFilers open(EntryStore store, ChangeLog log, Ticker ticker, boolean isInGroup)
             throws IOException {
         KnownFilers filers = new KnownFilers(log, ticker, isInGroup);
-        // Other filers may have had this metadata since before peers were tracked.
+        // The metadata may have been replicated by an older release that did not track peers.
         if (isInGroup && log.recordsVersions()) log.markShared();
         Optional<ByteString> saved = store.value(KEY);
         if (saved.isEmpty()) return filers;
@@ -109,8 +111,8 @@ public final class KnownFilers {
     }
 
     /**
-     * Records that a filer has applied the local changes up to this position, and that all its earlier changes have
-     * arrived here.
+     * Records that a peer has applied this filer's changes up to the given position, and that all of the peer's earlier
+     * changes have arrived here.
      */
     public synchronized void confirm(int signature, LogPosition applied) throws IOException {
         if (applied.nanos() == 0) return;
@@ -128,14 +130,14 @@ public final class KnownFilers {
         save(gone.toBuilder().setForgotten(true).build());
     }
 
-    /** Returns the filers that data deletion waits for. */
+    /** Returns the peers that must apply a delete before its data is reclaimed. */
     public synchronized List<KnownFiler> list() {
         return known.values().stream().filter(each -> !each.getForgotten()).toList();
     }
 
     /**
-     * Returns the lock held while applying a peer's changes, during which a renamed file may briefly be at neither
-     * path.
+     * Returns the lock to hold while applying a peer's changes, during which a renamed file may briefly exist under
+     * neither its old nor its new path.
      */
     public Lock applying() {
         return applying.readLock();
@@ -145,7 +147,7 @@ public final class KnownFilers {
         return applying.writeLock();
     }
 
-    /** Returns the position up to which unreferenced data can be deleted now, unless another path references it. */
+    /** Returns the log position up to which queued data deletions may run now, subject to the reference check. */
     synchronized long deletableNanos() throws IOException {
         if (!log.recordsVersions()) return Long.MAX_VALUE;
         long position = graceCutoff.nanos();
@@ -167,13 +169,16 @@ public final class KnownFilers {
         return position;
     }
 
-    /** Persists first, then updates memory: if the write is rejected, the filer must not count as known. */
+    /**
+     * Saves a peer's state. Memory is updated only after the write succeeds, so that a failed write does not leave the
+     * peer registered.
+     */
     @GuardedBy("this")
     private void save(KnownFiler filer) throws IOException {
         Map<Integer, KnownFiler> all = new HashMap<>(known);
         all.put(filer.getSignature(), filer);
         StoreTransaction change = log.begin();
-        // Otherwise a power loss could readmit an evicted filer, or let deletions skip a new one.
+        // Sync, or a power loss could readmit an evicted filer or let deletions run without waiting for a new peer.
         change.syncOnCommit();
         change.putValue(
                 KEY,

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * File content whose chunks may be on the in-process volume server, which sends them directly with zero-copy.
+ * File content that is sent with zero-copy I/O for chunks on the in-process volume server.
  *
  * @param chunks the chunks, without manifests
  * @param fallback sends holes, encrypted chunks and chunks on other servers

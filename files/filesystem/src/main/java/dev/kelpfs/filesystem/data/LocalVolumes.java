@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Access to the in-process volume server. Anything it lacks or rejects is left to the caller, which falls back to the
- * cluster. Thread-safe.
+ * Direct access to the in-process volume server. If the server does not have a file or rejects a request, the caller
+ * falls back to the cluster. Thread-safe.
  */
 public final class LocalVolumes {
     private static final Logger LOG = LoggerFactory.getLogger(LocalVolumes.class);
@@ -40,8 +40,8 @@ public final class LocalVolumes {
     private final String url;
     private final InProcessFiles files;
     /**
-     * Files whose local read failed partway. For a while they are read from the cluster, which may have another
-     * replica.
+     * Files whose local read failed midway. Until their entries expire, they are read through the cluster, which may
+     * have a healthy replica.
      */
     private final Cache<FileId, Boolean> corrupt = Caffeine.newBuilder()
             .maximumSize(MAX_CORRUPT)
@@ -91,7 +91,7 @@ public final class LocalVolumes {
             content.writeTo(counting, offset, length);
         } catch (IOException failed) {
             if (counting.isUsed() && !counting.hasFailed()) corrupt.put(id, true);
-            // The rest of the file cannot be verified, so no other source may resume from here.
+            // Some bytes were already sent, and a transfer resumed from another source could not be verified, so fail.
             if (counting.isUsed()) throw failed;
         }
         if (counting.bytes() != 0 && counting.bytes() != length) {
@@ -116,8 +116,8 @@ public final class LocalVolumes {
                     ? Optional.of(new RangeStream(id, content.get(), offset, length))
                     : Optional.empty();
         } catch (IOException unreadable) {
-            // Compressed data is read up to the offset. Nothing has been sent yet, so another replica can serve the
-            // whole range.
+            // Seeking in compressed data failed. Nothing has been sent yet, so another replica can serve the whole
+            // range.
             corrupt.put(id, true);
             return Optional.empty();
         }
@@ -191,7 +191,7 @@ public final class LocalVolumes {
     /**
      * Stores a file locally and on the other replicas of its volume.
      *
-     * @return false if any of them rejected it
+     * @return false if any replica rejected the write
      */
     boolean store(Assignment id, ChunkStore.StoredForm chunk) throws InterruptedIOException {
         try {
@@ -218,7 +218,7 @@ public final class LocalVolumes {
             try {
                 if (!files.delete(id)) remaining.add(id);
             } catch (IOException | HttpException failed) {
-                // The client library retries, and reports the reason if it fails too.
+                // Leave it to the client library, which retries and reports the error if it also fails.
                 remaining.add(id);
             }
         }

@@ -45,7 +45,10 @@ public final class ManifestWriter {
         this.encrypts = encrypts;
     }
 
-    /** Must be called for every written entry. Returns immediately unless the entry has very many chunks. */
+    /**
+     * Folds the entry's chunks into manifests if there are enough of them, and otherwise returns immediately. Must be
+     * called after every entry write.
+     */
     public void written(EntryPath path, Entry entry) {
         if (entry.getChunksCount() < ChunkManifests.CHUNKS_PER_MANIFEST) return;
         try {
@@ -59,7 +62,7 @@ public final class ManifestWriter {
             if (folded.size() < entry.getChunksCount()) replace(path, entry, folded);
         } catch (IOException | NamespaceException failed) {
             LOG.warn(
-                    "failed to create manifests for {}, which keeps its {} chunks: {}",
+                    "failed to create manifests for {}; keeping its {} chunks in the entry: {}",
                     path,
                     entry.getChunksCount(),
                     failed.getMessage());
@@ -78,7 +81,7 @@ public final class ManifestWriter {
                     current -> smaller,
                     WriteOptions.DEFAULT.withSameContent().onlyIf(isUnchanged));
         } catch (NamespaceException conflict) {
-            // The entry was modified concurrently, so that writer will create the manifests.
+            // The entry was modified concurrently. Discard our manifests; the other writer will create its own.
             writer.discard(folded.stream()
                     .filter(chunk ->
                             chunk.getIsChunkManifest() && !entry.getChunksList().contains(chunk))

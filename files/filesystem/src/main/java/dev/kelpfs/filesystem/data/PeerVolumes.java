@@ -34,9 +34,12 @@ import java.util.concurrent.ExecutionException;
  * whole cluster. Thread-safe; all calls block.
  */
 public final class PeerVolumes {
-    /** Larger ranges are read by the client library, which fails over to another server mid-stream. */
+    /**
+     * Maximum range size read directly. Larger ranges go through the client library, which can fail over to another
+     * server mid-stream.
+     */
     private static final int MAX_READ_BYTES = 256 << 10;
-    /** Kept short because the caller retries with a longer timeout. */
+    /** Timeout of a direct write. Kept short because the caller retries with a longer timeout. */
     private static final Duration STORE_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
@@ -49,15 +52,18 @@ public final class PeerVolumes {
     private final PeerClient peers;
     private final AccessControl access;
     /**
-     * Set when a server required a token that this filer has no key to sign. The client library obtains such tokens
-     * from a master.
+     * Set once a volume server demands a read token that this filer has no key to sign. Reads then go through the
+     * client library, which obtains tokens from a master.
      */
     private volatile boolean needsMasterTokens;
-    /** Servers whose reads are left to the client library for a while, so that callers do not wait for them twice. */
+    /**
+     * Servers that recently timed out on a read. They are skipped for a while, so that callers do not wait for a
+     * timeout here and again in the client library.
+     */
     private final UnresponsiveServers silentReaders;
     /**
-     * Like {@link #silentReaders}, but for writes. Reads can be slow for reasons that do not affect writes, such as a
-     * cold disk.
+     * Like {@link #unresponsiveForReads}, but for writes. Tracked separately because reads can be slow for reasons that
+     * do not affect writes, such as a cold disk.
      */
     private final UnresponsiveServers silentWriters;
 
@@ -114,7 +120,9 @@ public final class PeerVolumes {
         return silentWriters.contains(server.url());
     }
 
-    /** Reads a short range of a chunk in full. Returns empty if the range is too long or the server did not send it. */
+    /**
+     * Reads a small byte range of a chunk into memory. Returns empty if the range is too large or the request failed.
+     */
     Optional<InputStream> open(FileId id, long offset, long length) throws IOException {
         if (length > MAX_READ_BYTES || needsMasterTokens) return Optional.empty();
         List<Location> servers = cluster.locate(id.volume());

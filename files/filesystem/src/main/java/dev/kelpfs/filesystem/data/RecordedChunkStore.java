@@ -48,7 +48,8 @@ public final class RecordedChunkStore implements ChunkStore {
 
     @Override
     public FileId put(StoredForm chunk, Placement placement) throws IOException {
-        // Until the deletion finishes, the master may still assign volumes that are being deleted.
+        // Wait for a pending collection deletion; until it finishes, the master may still assign volumes that are about
+        // to be deleted.
         String collection = placement.collection().text();
         if (!log.droppedCollections().awaitDeleted(collection)) {
             throw KelpException.unavailable(
@@ -78,8 +79,8 @@ public final class RecordedChunkStore implements ChunkStore {
     }
 
     /**
-     * Retries the reserved id once, unless its server is unresponsive, in which case other servers may still be
-     * healthy.
+     * Retries a failed write through the client library. The reserved id is tried once more, unless its server is
+     * unresponsive, in which case a new id is assigned.
      */
     private FileId putElsewhere(StoredForm chunk, Placement placement, Assignment reserved, AssignedIds ids)
             throws IOException {

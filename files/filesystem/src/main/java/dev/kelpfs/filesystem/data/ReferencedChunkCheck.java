@@ -27,18 +27,18 @@ import java.util.Set;
 final class ReferencedChunkCheck {
     private static final int MAX_ATTEMPTS = 3;
     /**
-     * Limit on tracked chunks, which would be unbounded after a long peer outage. Beyond it, deletions wait until the
-     * peer has applied the earliest ones.
+     * Maximum number of tracked chunks, which could otherwise grow without bound during a long peer outage. At the
+     * limit, deletions wait until the peer catches up.
      */
     private static final int MAX_LOST = 250_000;
-    /** Bounded because no peer changes are applied while these events are read. */
+    /** Maximum number of events read per batch. Applying peer changes is blocked while a batch is read. */
     private static final int MAX_BATCH_EVENTS = 100_000;
 
     private final Namespace namespace;
     private final ChangeLog log;
     private final KnownFilers knownFilers;
     /**
-     * Chunks that entries no longer reference, with the time of the change. They are tracked until all peers have
+     * Chunks that were removed from an entry, mapped to the time of that change. They are tracked until all peers have
      * applied the change, because the peers may still need them.
      */
     private final Map<FileId, Long> lost = new HashMap<>();
@@ -46,7 +46,10 @@ final class ReferencedChunkCheck {
     private long readNanos;
     /** Whether other filers were replicating this namespace when the last check began. */
     private boolean isChecking;
-    /** Whether there were more changes than fit in {@link #lost} or could be read in one batch. */
+    /**
+     * Whether the last scan of the log stopped early because {@link #unreferenced} was full or the batch limit was
+     * reached.
+     */
     private boolean isBehind;
 
     ReferencedChunkCheck(Namespace namespace, ChangeLog log, KnownFilers knownFilers) {
@@ -110,8 +113,8 @@ final class ReferencedChunkCheck {
                         || ChunkIds.of(chunk).filter(unneeded::contains).isPresent()) needed.add(chunk);
             }
         }
-        // Read this last, so as not to miss chunks that an entry drops in the meantime. The change that dropped them
-        // has queued them again.
+        // Scan the log last to catch chunks that were removed from an entry in the meantime. Keeping them is safe,
+        // because that change queued their deletion again.
         readLosses();
         for (FileChunk chunk : deletion.getChunksList())
             if (ChunkIds.of(chunk).filter(lost::containsKey).isPresent()) needed.add(chunk);
@@ -135,7 +138,7 @@ final class ReferencedChunkCheck {
         });
     }
 
-    /** Drops the recorded paths of deleted data. */
+    /** Removes the rename records of chunks that have been deleted. */
     void deleted(DataDeletion deletion, StoreTransaction transaction) throws IOException {
         if (log.recordsVersions() && deletion.getKeptCount() == 0)
             log.renamedData().forget(deletion.getChunksList(), transaction);

@@ -10,7 +10,8 @@ final class ChunkTruncation {
     private ChunkTruncation() {}
 
     /**
-     * Returns the chunks covering the file up to the given end. The last one gets a reduced size and loses its digest.
+     * Returns the chunks that cover the file up to offset {@code end}. A chunk that straddles the offset is shortened
+     * and loses its ETag.
      *
      * @throws IOException if a chunk manifest would have to be split
      */

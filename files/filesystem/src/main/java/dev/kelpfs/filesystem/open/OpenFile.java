@@ -26,10 +26,11 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file opened for random-access reads and writes. Writes are staged separately and become the file's content
- * atomically on {@link #commit}; until then, other clients see the old content. Thread-safe.
+ * A file opened for random-access reads and writes. Writes are staged and become the file's content atomically on
+ * {@link #commit}; until then, other clients see the old content. Thread-safe.
  *
- * <p>If another client modified the file in the meantime, {@code commit} overlays the written ranges on its content.
+ * <p>If another client modified the file in the meantime, {@code commit} overlays the written ranges on that client's
+ * version.
  */
 public final class OpenFile {
     private final FileTree files;
@@ -38,19 +39,22 @@ public final class OpenFile {
     private EntryPath path;
     /** The entry as of open or the last commit. A new file has no chunks. */
     private Entry base;
-    /** End of the old content that is still visible; larger than any file size if the file was not truncated. */
+    /** Offset at which the old content was truncated, or {@code Long.MAX_VALUE} if it was not truncated. */
     private long truncatedAt;
-    /** Chunks that no entry references yet. */
+    /** Newly written chunks that have not been committed to the entry yet. */
     private List<FileChunk> written = List.of();
 
     private long size;
     private long newest;
     private boolean isChanged;
-    /** The attributes as of open or the last commit. Fields that still have these values are left to other writers. */
+    /**
+     * The attributes as of open or the last commit. A commit writes only the fields that differ from these, which
+     * preserves concurrent changes to the others.
+     */
     private FuseAttributes originalAttributes;
-    /** Minimum file size after the file was extended without data, or 0 if it was not. */
+    /** The size to which the file was extended by a truncate, or 0 if it was not extended. */
     private long minSize;
-    /** Whether the filer may have committed the written chunks although no response arrived. */
+    /** Whether a commit failed without a response, in which case the filer may have applied it. */
     private boolean isOutcomeUnknown;
 
     private @Nullable BlockReader reader;
@@ -103,18 +107,18 @@ public final class OpenFile {
         return size;
     }
 
-    /** Returns whether there are no local changes and the given entry matches the open one. */
+    /** Returns whether this file has no local changes and is up to date with the given entry. */
     public synchronized boolean isAt(Entry now) {
         return !isChanged && now.equals(base);
     }
 
-    /** Adopts the filer's current state, unless there are local changes. */
+    /** Refreshes this file from the filer's current entry, unless there are local changes. */
     public synchronized void refresh(Entry now) throws IOException {
         if (isChanged || now.equals(base)) return;
         committed(files.fetch(path, now));
     }
 
-    /** Returns whether the filer may have committed the writes although its response was lost. */
+    /** Returns whether a commit failed without a response, in which case the filer may have applied it. */
     public synchronized boolean isOutcomeUnknown() {
         return isOutcomeUnknown;
     }
@@ -125,8 +129,8 @@ public final class OpenFile {
     }
 
     /**
-     * Returns whether none of the old content remains. If so, an interrupted upload leaves only part of the new
-     * content.
+     * Returns whether the file is new or was truncated to zero, so that none of the old content remains. In that case,
+     * an interrupted upload leaves a partial file.
      */
     public synchronized boolean isEntirelyNew() {
         return truncatedAt == 0;
@@ -183,7 +187,7 @@ public final class OpenFile {
         // Truncating to zero marks the file as new, even if it is already empty.
         if (bytes == size && bytes > 0) return;
         if (bytes > 0) convertInlineToChunk();
-        // Truncated data does not need to be stored.
+        // When truncating to zero, buffered writes can be dropped instead of flushed.
         if (bytes == 0) pieces.discard();
         else collect();
         if (bytes <= size) {
@@ -286,7 +290,7 @@ public final class OpenFile {
     }
 
     /**
-     * Merges the local changes into the current attributes, since other clients may have changed the rest after the
+     * Merges the locally changed attributes into the current ones, preserving changes that other clients made after the
      * file was opened.
      */
     private FuseAttributes attributes(FuseAttributes now) {
@@ -340,9 +344,9 @@ public final class OpenFile {
     }
 
     /**
-     * Saves an interrupted upload as a different file and clears it here.
+     * Commits the data of an interrupted upload under a different path and resets this file's pending changes.
      *
-     * @throws IllegalStateException if the file has old content, which belongs to its own entry
+     * @throws IllegalStateException if the file still includes old content, whose chunks belong to the original entry
      */
     public synchronized void commitAs(EntryPath other) throws IOException {
         if (!isEntirelyNew()) throw new IllegalStateException("part of the content belongs to " + path);
@@ -356,7 +360,10 @@ public final class OpenFile {
         isChanged = false;
     }
 
-    /** Discards uncommitted changes. Their data is deleted unless a file may reference it. */
+    /**
+     * Discards uncommitted changes and deletes their chunks, unless a commit with an unknown outcome may reference
+     * them.
+     */
     public synchronized void discard() throws IOException {
         pieces.discard();
         if (!written.isEmpty() && !isOutcomeUnknown) files.discard(written);

@@ -36,7 +36,9 @@ final class PieceStore {
     private byte[] piece = new byte[0];
     private int length;
     private long start;
-    /** The reason a piece was lost. Once set, nothing written since {@link #take} can be committed. */
+    /**
+     * The error from a failed piece upload. Once set, nothing written since the last {@link #take} can be committed.
+     */
     private @Nullable IOException failure;
 
     PieceStore(FileTree files) {
@@ -51,7 +53,7 @@ final class PieceStore {
     /**
      * Buffers a write.
      *
-     * @param newest supplies chunk timestamps; later chunks shadow earlier ones
+     * @param timestamps supplies chunk timestamps; later chunks shadow earlier ones
      */
     void write(EntryPath path, byte[] data, int from, int count, long offset, Clock newest) throws IOException {
         int done = 0;
@@ -134,7 +136,7 @@ final class PieceStore {
             } catch (InterruptedIOException stopping) {
                 break;
             } catch (IOException _) {
-                // A failed piece leaves nothing behind.
+                // A failed upload leaves no chunks to delete.
             }
         }
         inFlight.clear();

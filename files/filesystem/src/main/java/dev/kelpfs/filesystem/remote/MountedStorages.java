@@ -98,7 +98,7 @@ final class MountedStorages implements AutoCloseable {
             return storage;
         } catch (IOException failed) {
             LOG.warn("cannot read files from remote storage {}: {}", name, failed.getMessage());
-            // Readers may be untrusted, so do not reveal addresses.
+            // The client may be untrusted, so keep endpoint addresses out of the error message.
             throw new ConflictingStateException(
                     "the configuration of remote storage " + name + " is unusable; see the filer log for details");
         }

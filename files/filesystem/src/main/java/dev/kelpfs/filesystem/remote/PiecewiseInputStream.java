@@ -4,9 +4,11 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Concatenates the pieces of a file, opening each one when the previous one ends. Not thread-safe. */
+/**
+ * Reads a file as a sequence of pieces, opening each piece lazily when the previous one is exhausted. Not thread-safe.
+ */
 final class PiecewiseInputStream extends InputStream {
-    /** Opens the piece at an offset. The piece has between 1 and {@code length} bytes. */
+    /** Opens the piece that starts at an offset. The returned stream yields between 1 and {@code length} bytes. */
     @FunctionalInterface
     interface Pieces {
         InputStream open(long offset, long length) throws IOException;

@@ -42,8 +42,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches one file from remote storage in parallel pieces and stores each as a chunk, or as several chunks while chunk
- * memory is exhausted. Readers can read a piece as soon as it is stored. Finally the chunks are added to the entry,
+ * Fetches one file from remote storage in parallel pieces. Each piece is stored as one chunk, or as several if chunk
+ * buffer memory is low, and is readable as soon as it is stored. On completion, the chunks are added to the entry
  * unless it was modified in the meantime. A stalled fetch is aborted, because other requests are waiting for the whole
  * file.
  */
@@ -205,7 +205,7 @@ final class RemoteFetch {
     }
 
     /**
-     * Returns a clearer error if another application has replaced or deleted the object, leaving the file unreadable.
+     * Translates a read failure into a clearer error if another application has replaced or deleted the remote object.
      */
     private IOException explained(IOException failed) {
         try {
@@ -246,7 +246,7 @@ final class RemoteFetch {
                             WriteOptions.DEFAULT)
                     .entry());
         } catch (IOException unknown) {
-            // The entry may now reference the chunks, so do not delete them.
+            // The commit may have succeeded, so the chunks must not be deleted.
             result.completeExceptionally(unknown);
             LOG.warn("outcome of fetching {} from {} is unknown: {}", path, location.storage(), unknown.getMessage());
         }
@@ -257,7 +257,7 @@ final class RemoteFetch {
                 .addAllChunks(chunks)
                 .setRemoteEntry(RemoteEntry.newBuilder(current.getRemoteEntry()).setLastLocalSyncTsNs(nowNanos()));
         String etag = current.getRemoteEntry().getRemoteETag();
-        // Preserve the file's ETag.
+        // Store the remote ETag as the MD5 so that the file's ETag does not change.
         if (MD5.matcher(etag).matches())
             entry.getAttributesBuilder()
                     .setMd5(ByteString.copyFrom(HexFormat.of().parseHex(etag)));
@@ -297,7 +297,10 @@ final class RemoteFetch {
         return pieces.get(piece).isDone() && !pieces.get(piece).isCompletedExceptionally();
     }
 
-    /** Opens the next piece or, if it is not stored in time, the rest of the file from remote storage. */
+    /**
+     * Opens the next piece. If that piece is not stored within the timeout, reads the rest of the range directly from
+     * remote storage.
+     */
     private InputStream openNext(long offset, long length) throws IOException {
         int piece = (int) (offset / pieceBytes);
         long end = Math.min(bytes, (piece + 1L) * pieceBytes);

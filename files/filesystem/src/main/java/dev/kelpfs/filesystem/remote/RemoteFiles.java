@@ -20,8 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Reads files whose content is in remote storage. The first read starts fetching the file into the cluster and is
- * served concurrently; later reads use the fetched chunks. Thread-safe.
+ * Reads files whose content is in remote storage. The first read starts caching the file in the cluster and is served
+ * while the fetch runs; later reads use the cached chunks. Thread-safe.
  */
 public final class RemoteFiles implements AutoCloseable {
     /**
@@ -33,7 +33,7 @@ public final class RemoteFiles implements AutoCloseable {
             FileWriter writer, ChunkReader reader, int chunkBytes, InstantSource clock, Executor threads) {}
 
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
-    /** 64 TiB, which exceeds every provider's maximum object size. */
+    /** Maximum size of a fetched file: 64 TiB, which exceeds every provider's maximum object size. */
     private static final long MAX_BYTES = 1L << 46;
 
     private final Namespace namespace;

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Commits changes to the store using group commit: transactions that arrive while one group is being written form the
- * next, so a slow store is written and synced once for all of them.
+ * Commits changes to the store using group commit: transactions that arrive while a batch is being written go into the
+ * next batch, so they share one write and one sync.
  *
  * <p>Every event has a unique, increasing timestamp in nanoseconds since the epoch, and becomes visible atomically with
  * its change. Thread-safe.
@@ -49,7 +49,7 @@ public final class ChangeLog {
     private final GroupCommit commits;
     /** Events up to this time may have been dropped; 0 if none have been. */
     private volatile long droppedUntilNanos;
-    /** Actions to run after changes in a directory. */
+    /** Change listeners, keyed by directory path. */
     private final Map<String, List<Runnable>> watched = new ConcurrentHashMap<>();
 
     private final OpenUploads uploads = new OpenUploads();
@@ -58,7 +58,7 @@ public final class ChangeLog {
     private final RenamedData renamed;
     private final PendingRenames moves;
     private final LogEpochs epochs;
-    /** Whether upload records from a previous run may exist. */
+    /** Whether the journal may still contain pending uploads from before the last restart. */
     private volatile boolean hasOldUploads;
 
     private volatile boolean isShared;
@@ -96,14 +96,14 @@ public final class ChangeLog {
                     ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature));
             store.apply(List.of(new StoreChange.PutValue(SIGNATURE_KEY, value)));
         }
-        // Continue after the last event in case the clock went backwards. Events lost in a power failure had later
-        // timestamps that other filers may know, so those must not be reused.
+        // Start after the last event in case the clock went backwards. Add a margin, because events lost in a power
+        // failure may have had later timestamps that peers have seen and that must not be reused.
         long now = GroupCommit.nanos(clock.instant());
         long droppedUntil = store.value(DROPPED_UNTIL_KEY)
                 .map(value -> Long.parseLong(value.toStringUtf8()))
                 .orElse(0L);
-        // Applies even if all events were dropped. Earlier timestamps would make the other filers appear to have been
-        // offline too long.
+        // Include the truncation point in case all events were dropped. Timestamps before it would make peers appear to
+        // have been offline too long.
         long last = Math.max(droppedUntil, LogEpochs.latestNanos(store));
         for (Journal journal : Journal.values()) last = Math.max(last, store.lastNumber(journal));
         long opened = LogEpochs.nextNanos(store, last < now ? now : last + LOST_NANOS);
@@ -128,23 +128,23 @@ public final class ChangeLog {
     }
 
     /**
-     * Waits for in-flight commits and returns the current time. All events up to it are readable, and future events
-     * will have later timestamps.
+     * Waits for in-flight commits and returns the current log time. All events up to that time are readable, and future
+     * events will have later timestamps.
      */
     public long settledNanos() {
         return commits.settledNanos();
     }
 
     /**
-     * Like {@link #settledNanos}, provided that all events for renamed directories have been published.
+     * Like {@link #settledNanos}, but also requires that all events for renamed directories have been published.
      *
-     * @return {@code Long.MAX_VALUE} if some are still pending
+     * @return the settled time, or {@code Long.MAX_VALUE} if some of those events are still pending
      */
     public long settledMovesNanos() {
         return commits.settledMovesNanos();
     }
 
-    /** Enables versioning of all subsequent path changes, for filers that follow this one. */
+    /** Starts recording a version for every path change, which replication to other filers requires. */
     public synchronized void recordVersions() throws IOException {
         if (versions.isRecording()) return;
         StoreTransaction change = begin();
@@ -160,14 +160,17 @@ public final class ChangeLog {
     }
 
     /**
-     * Returns the timestamp of the latest local event that a filer at the given position has. This can be earlier than
-     * the position's timestamp if this filer has since lost changes and made others.
+     * Returns the timestamp of the latest local event that a peer at the given position has received. This can be
+     * earlier than the position's timestamp if this filer has since lost events in a crash.
      */
     public long validNanos(LogPosition position) {
         return epochs.valid(position);
     }
 
-    /** Returns whether other filers follow or have followed this one, or its metadata has been copied. */
+    /**
+     * Returns whether path versions are recorded, which is the case once another filer has followed this one or copied
+     * its metadata.
+     */
     public boolean recordsVersions() {
         return versions.isRecording();
     }
@@ -183,8 +186,8 @@ public final class ChangeLog {
     }
 
     /**
-     * Returns the version of a path's latest change, or {@link EntryVersion#NONE} if none was recorded. An entry
-     * matches this version if the version is unchanged after the entry is read.
+     * Returns the version of a path's latest change, or {@link EntryVersion#NONE} if none was recorded. To get a
+     * consistent entry and version, read the version again after reading the entry and retry if it changed.
      */
     public EntryVersion version(EntryPath path) throws IOException {
         if (!versions.isRecording()) return versions.of(path);
@@ -200,19 +203,19 @@ public final class ChangeLog {
         return versions.ofLink(linkId);
     }
 
-    /** Returns the renamed directories whose contents still need events. */
+    /** Returns the directory renames whose per-entry events have not all been published yet. */
     public PendingRenames moves() {
         return moves;
     }
 
-    /** Returns the record of paths that held the data of renamed files. */
+    /** Returns the index from chunks to the current and former paths of their renamed files. */
     public RenamedData renamedData() {
         return renamed;
     }
 
     /**
-     * Returns the position at which this process started. Other filers may have earlier changes from this filer that it
-     * has since lost.
+     * Returns the log time at which this process started. Peers may hold changes from before that time that this filer
+     * has lost in a crash.
      */
     public long openedNanos() {
         return epochs.openedNanos();
@@ -224,9 +227,9 @@ public final class ChangeLog {
     }
 
     /**
-     * Makes every commit fail.
+     * Makes all subsequent commits fail.
      *
-     * @param reason the message for clients, or empty to accept changes again
+     * @param reason the error message for clients, or an empty string to accept changes again
      */
     public void rejectChanges(String reason) {
         rejection = reason;
@@ -246,7 +249,8 @@ public final class ChangeLog {
     public List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
         requireWritable();
         Set<FileId> stored = uploads.end(transaction);
-        // Do this before the commit, because a bucket with that name could be created right after it.
+        // Register dropped collections before the commit, because a bucket with the same name could be created right
+        // after it.
         for (DataDeletion deletion : transaction.unneeded) {
             if (!deletion.getCollection().isEmpty())
                 dropped.add(deletion.getCollection(), GroupCommit.nanos(clock.instant()));
@@ -262,8 +266,8 @@ public final class ChangeLog {
     }
 
     /**
-     * Records that data may be stored under the given ids. An id's record is removed by the commit that writes an entry
-     * with that chunk or queues it for deletion, or by {@link #endUnused}.
+     * Registers file ids as pending uploads. An id is unregistered by the commit that adds its chunk to an entry or
+     * queues the chunk for deletion, or by {@link #endUnused}.
      */
     public void beginUploads(Collection<FileId> ids) throws IOException {
         StoreTransaction change = begin();
@@ -271,7 +275,7 @@ public final class ChangeLog {
         commit(change);
     }
 
-    /** Removes the records of ids under which nothing was stored. */
+    /** Unregisters pending uploads whose file ids were never used. */
     public void endUnused(Collection<FileId> ids) throws IOException {
         StoreTransaction change = begin();
         uploads.endUnused(ids, change);
@@ -279,11 +283,10 @@ public final class ChangeLog {
     }
 
     /**
-     * Queues for deletion any data that was stored before the last startup but never got an entry. After a power loss,
-     * another filer may still have the entry and send it.
+     * Queues orphaned uploads from before the last startup for deletion. Does nothing until all peers have caught up,
+     * because after a power loss a peer may still have the entry and send it back.
      *
-     * @param appliedNanos the position that all other filers have applied, with all their earlier changes having
-     *     arrived here
+     * @param appliedNanos the position that all peers have applied, with all their earlier changes having arrived here
      */
     public void discardUploads(long appliedNanos) throws IOException {
         if (!hasOldUploads || appliedNanos < openedNanos()) return;
@@ -314,7 +317,8 @@ public final class ChangeLog {
 
     /** Drops events older than the given age. */
     public void dropOlderThan(Duration age) throws IOException {
-        // An external database prunes the empty parts of a journal on read, and nothing else reads this journal.
+        // Read the uploads journal to trigger cleanup: external databases prune empty journal segments on read, and
+        // nothing else reads this journal.
         store.read(Journal.UPLOADS, 0, open -> true);
         long oldest = GroupCommit.nanos(clock.instant().minus(age));
         boolean[] isAny = new boolean[1];
@@ -323,12 +327,14 @@ public final class ChangeLog {
             return false;
         });
         if (!isAny[0]) return;
-        // A peer that had all the dropped events can keep following, no matter how long either filer was down.
+        // Truncate at the last dropped event rather than at the cutoff time, so that a caught-up peer can resume
+        // however long either filer was down.
         long until = versions.isRecording() ? dropVersions(oldest) : oldest;
         StoreTransaction change = begin();
         change.addToJournal(new StoreChange.Remove(Journal.EVENTS, 1, until));
         change.putValue(DROPPED_UNTIL_KEY, ByteString.copyFromUtf8(Long.toString(until)));
-        // Set before deleting the events, so that no subscription can start in between.
+        // Advance the truncation point before deleting the events, so that no new subscription can start in the deleted
+        // range.
         droppedUntilNanos = until;
         commit(change);
     }

@@ -33,9 +33,9 @@ public final class DroppedCollections {
     DroppedCollections() {}
 
     /**
-     * Starts tracking collections, now that a deleter is running.
+     * Enables tracking. Called when the data deletion thread starts.
      *
-     * @param known the collections left over from a previous run
+     * @param known the pending collection deletions left over from a previous run
      */
     public void follow(Collection<String> known) {
         isFollowed = true;

@@ -16,13 +16,13 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The versions of changed paths, including deleted ones. A filer starts recording them once another filer follows it.
- * They are retained as long as the corresponding events.
+ * Stores the version of each changed path, including deleted paths. Recording starts once another filer follows this
+ * one. Versions are retained as long as the corresponding events.
  */
 final class EntryVersions {
     private static final ByteString RECORDING_KEY = ByteString.copyFromUtf8("kelp.replicated");
     private static final ByteString PREFIX = ByteString.copyFromUtf8("kelp.v.");
-    /** Length of the path hash, kept short so that keys fit in every database. */
+    /** Length of the path hash in bytes, kept short so that keys fit in every supported database. */
     private static final int HASH_BYTES = 16;
 
     private final EntryStore store;
@@ -61,7 +61,7 @@ final class EntryVersions {
         return store.value(linkKey(linkId)).map(EntryVersion::decode).orElse(EntryVersion.NONE);
     }
 
-    /** Adds the versions of the paths in an event. */
+    /** Appends to {@code changes} the version updates for the paths in an event. */
     void add(SubscribeMetadataResponse event, StoreTransaction transaction, List<StoreChange> changes)
             throws IOException {
         if (!isRecording) return;
@@ -83,8 +83,8 @@ final class EntryVersions {
     }
 
     /**
-     * Returns the version of a path in a replicated change. A parent created implicitly for a replicated entry must not
-     * supersede another filer's copy.
+     * Returns the version of a path in a replicated change. A parent directory created implicitly for a replicated
+     * entry gets no version, so that it cannot override the same directory on another filer.
      */
     private EntryVersion replicated(StoreTransaction.Replicated change, EntryPath path, EntryVersion local)
             throws IOException {

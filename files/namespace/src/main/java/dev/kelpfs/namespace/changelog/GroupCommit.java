@@ -25,8 +25,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes transactions in groups: those that arrive while one group is being written form the next. Assigns every event
- * and journal record a unique, increasing timestamp. Thread-safe.
+ * Batches concurrent transactions (group commit): transactions that arrive while a batch is being written go into the
+ * next batch. Assigns every event and journal record a unique, increasing timestamp. Thread-safe.
  */
 final class GroupCommit {
     private static final int MAX_CHANGES_PER_GROUP = 4096;
@@ -47,7 +47,7 @@ final class GroupCommit {
     /** The latest assigned timestamp. */
     @GuardedBy("writing")
     private long assignedNanos;
-    /** Timestamp of the latest transaction. Everything up to it is readable. */
+    /** Timestamp of the latest committed transaction. All changes up to this time are readable. */
     private volatile long committedNanos;
     /** Timestamp of the latest event. Transactions without events may be later. */
     private volatile long eventNanos;
@@ -84,15 +84,12 @@ final class GroupCommit {
         this.recent = new RecentEvents(openedNanos);
     }
 
-    /**
-     * A transaction being committed. Its other fields are owned by the thread that writes the group until that
-     * finishes.
-     */
+    /** A queued transaction. The thread that writes its batch owns the mutable fields until the commit is done. */
     private static final class PendingCommit {
         final StoreTransaction transaction;
         final List<SubscribeMetadataResponse> events;
         final List<StoreChange> changes = new ArrayList<>();
-        /** Released when the transaction is done or its thread must write the next group. */
+        /** Signaled when the transaction is done, or when its thread must take over as the writer of the next batch. */
         final Semaphore wakeUps = new Semaphore(0);
 
         @Nullable
@@ -128,8 +125,8 @@ final class GroupCommit {
     }
 
     /**
-     * Writes the next group unless the transaction is already done. All threads in a group are woken together: if each
-     * had to take a lock first they would wake serially, and waking a thread takes milliseconds on a busy machine.
+     * Writes the next batch unless the transaction is already done. Waiters are woken in parallel rather than through a
+     * lock handoff, which would be serial and can take milliseconds per thread on a busy machine.
      */
     private void writeFor(PendingCommit waiter) {
         writing.lock();
@@ -138,13 +135,13 @@ final class GroupCommit {
         } finally {
             writing.unlock();
             hasWriter.set(false);
-            // A thread that arrived during the write is waiting and must write the next group.
+            // Wake a thread that queued up during the write, so that it writes the next batch.
             PendingCommit next = queue.peek();
             if (next != null) next.wakeUps.release();
         }
     }
 
-    /** Computes changes from state that no transaction may modify concurrently. */
+    /** Computes store changes while all commits are blocked. */
     @FunctionalInterface
     interface Exclusive {
         List<StoreChange> changes() throws IOException;
@@ -179,9 +176,9 @@ final class GroupCommit {
     }
 
     /**
-     * Like {@link #settledNanos}, provided that all events for renamed directories have been published.
+     * Like {@link #settledNanos}, but also requires that all events for renamed directories have been published.
      *
-     * @return {@code Long.MAX_VALUE} if some are still pending
+     * @return the settled time, or {@code Long.MAX_VALUE} if some of those events are still pending
      */
     long settledMovesNanos() {
         writing.lock();
@@ -243,7 +240,7 @@ final class GroupCommit {
                 collect(next);
             }
             apply(group);
-            // Do this before announcing that the events are readable.
+            // Update the event cache before advancing the commit timestamp.
             if (group.stream().allMatch(each -> each.failure == null)) group.forEach(each -> recent.add(each.events));
             else recent.invalidate(assignedNanos);
             committedNanos = assignedNanos;
@@ -270,8 +267,8 @@ final class GroupCommit {
     }
 
     /**
-     * Applies a group. A change that the store rejects, such as a name the database cannot hold, must not fail the rest
-     * of its group.
+     * Applies a batch. If the store rejects it, for example because of a name that the database cannot hold, each
+     * transaction is retried separately so that only the offending one fails.
      */
     private void apply(List<PendingCommit> group) throws IOException {
         List<StoreChange> combined = new ArrayList<>();
@@ -281,8 +278,8 @@ final class GroupCommit {
         } catch (IOException failed) {
             if (group.size() == 1) throw failed;
             for (PendingCommit each : group) {
-                // Throws if the store is unreachable, since there is then no point in waiting for each remaining change
-                // to time out.
+                // Probe the store so that we fail fast if it is unreachable, instead of waiting for each remaining
+                // transaction to time out.
                 store.value(ChangeLog.SIGNATURE_KEY);
                 try {
                     store.apply(each.changes);
@@ -298,8 +295,8 @@ final class GroupCommit {
         StoreTransaction transaction = waiting.transaction;
         List<StoreChange> changes = waiting.changes;
         changes.addAll(transaction.changes);
-        // Later local changes must get later timestamps than what they replace, even if the other filer's clock is
-        // ahead.
+        // Advance past the replicated version, so that later local changes supersede it even if the other filer's clock
+        // is ahead.
         assignedNanos = Math.max(assignedNanos, transaction.afterNanos);
         for (SubscribeMetadataResponse.Builder event : transaction.events) {
             EventNotification.Builder content = event.getEventNotificationBuilder();

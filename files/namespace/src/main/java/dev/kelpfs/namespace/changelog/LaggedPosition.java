@@ -4,8 +4,8 @@ import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 
 /**
- * A position that was the head of the log a while ago, measured with a monotonic clock because log timestamps follow
- * other filers' clocks and can be far ahead. Not thread-safe.
+ * A log position that trails the head of the log by a minimum amount of time. The lag is measured with a monotonic
+ * clock, because log timestamps follow other filers' clocks and can run far ahead. Not thread-safe.
  */
 public final class LaggedPosition {
     private final ChangeLog log;
@@ -18,7 +18,7 @@ public final class LaggedPosition {
     /**
      * Creates a tracker.
      *
-     * @param age the minimum age of the position; with frequent calls, it is at most twice this
+     * @param age the minimum lag; if polled frequently, the lag is at most twice this
      */
     public LaggedPosition(ChangeLog log, Ticker ticker, Duration age) {
         this.log = log;

@@ -10,19 +10,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The epochs (process starts) of a change log that other filers follow. A power failure can lose the latest events,
- * which others may already have, and subsequent events can have earlier timestamps because timestamps follow other
- * filers' clocks. This list determines how much of a position from before such a loss is still valid.
+ * The epochs of a replicated change log, one per process start. A power failure can lose events that peers have already
+ * received, and events after the restart can have earlier timestamps than the lost ones, because timestamps follow
+ * other filers' clocks. The epoch history determines how much of a peer's position is still valid after such a loss.
  */
 final class LogEpochs {
     private static final ByteString KEY = ByteString.copyFromUtf8("kelp.starts");
-    /** Three years of history for a filer that restarts daily. */
+    /** Maximum number of epochs retained, or about three years of daily restarts. */
     private static final int MAX_STARTS = 1000;
-    /** Number of consecutive starts that are guaranteed to assign distinct timestamps. */
+    /** Number of consecutive epochs that are guaranteed never to assign the same timestamp. */
     private static final int TIMESTAMP_STRIDE = 1 << 10;
 
     private final LogStart current;
-    /** The recorded starts, oldest first. Excludes the current one until it is recorded. */
+    /** The recorded epochs, oldest first. Excludes the current epoch until it is recorded. */
     private volatile List<LogStart> starts;
 
     private LogEpochs(LogStart current, List<LogStart> starts) {
@@ -31,9 +31,9 @@ final class LogEpochs {
     }
 
     /**
-     * Loads the recorded starts.
+     * Loads the recorded epochs.
      *
-     * @param id a random, nonzero id for the current start
+     * @param id a random, nonzero id for the current epoch
      */
     static LogEpochs open(EntryStore store, long id, long openedNanos) throws IOException {
         return new LogEpochs(
@@ -41,8 +41,8 @@ final class LogEpochs {
     }
 
     /**
-     * Returns the position of the latest recorded start, or 0 if there is none. Events after it may have been lost
-     * locally but exist on other filers.
+     * Returns the start time of the latest recorded epoch, or 0 if there is none. Events after that time may have been
+     * lost locally but exist on other filers.
      */
     static long latestNanos(EntryStore store) throws IOException {
         List<LogStart> before = read(store);
@@ -50,7 +50,7 @@ final class LogEpochs {
     }
 
     /**
-     * Returns the position for the next start.
+     * Returns the start time for a new epoch.
      *
      * @param earliestNanos the lower bound; the result is at most a microsecond later
      */
@@ -59,9 +59,9 @@ final class LogEpochs {
     }
 
     /**
-     * Returns the first timestamp at or after the given one that this start may assign. Starts partition the timestamps
-     * by their low bits. Otherwise a timestamp assigned before a power loss could be reused, and other filers would
-     * mistake two different changes for the same one.
+     * Rounds a timestamp up to the next value that this epoch may assign. Each epoch uses different low bits, so that a
+     * timestamp lost in a power failure is never reused and peers cannot mistake two different changes for the same
+     * one.
      */
     static long alignToStart(long openedNanos, long earliestNanos) {
         return earliestNanos + Math.floorMod(openedNanos - earliestNanos, TIMESTAMP_STRIDE);
@@ -75,7 +75,10 @@ final class LogEpochs {
                         dev.kelpfs.wire.kelp.LogEpochs.parseFrom(saved.get()).getStartsList());
     }
 
-    /** Returns the change that records this start. It must be durable before any position is given to another filer. */
+    /**
+     * Returns the store change that records the current epoch. It must be durable before any position is sent to
+     * another filer.
+     */
     StoreChange record() {
         List<LogStart> all = new ArrayList<>(starts);
         all.add(current);
@@ -97,15 +100,15 @@ final class LogEpochs {
     }
 
     /**
-     * Returns the timestamp of the latest local event that a filer at this position has. Anything it has beyond that
-     * may have been lost locally.
+     * Returns the timestamp up to which a peer at this position matches the local log. Any later events that the peer
+     * has may have been lost locally.
      */
     long valid(LogPosition position) {
-        // Earlier releases did not record which start a position belongs to.
+        // Positions saved by older releases have no epoch id.
         if (position.start() == 0 || position.start() == current.getId()) return position.nanos();
         long nanos = Math.min(position.nanos(), current.getOpenedNs());
-        // An unknown start either belongs to a copy of this store, after it was copied, or is older than everything in
-        // a full list.
+        // An unknown epoch id comes either from a copy of this store that has since diverged or, if the history is
+        // full, from before the oldest retained epoch.
         boolean isLater =
                 starts.size() >= MAX_STARTS && starts.stream().noneMatch(start -> start.getId() == position.start());
         for (LogStart start : starts) {

@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the ids of chunks that are being stored, or soon may be, for entries not yet written. Each has a record in the
- * store, which is removed atomically with writing the entry or queuing the chunk for deletion. Any records left after a
- * crash therefore identify orphaned data. Thread-safe.
+ * Tracks pending uploads: chunks that are being stored, or are about to be, for entries not yet written. Each has a
+ * journal record, which is removed atomically with writing the entry or queuing the chunk for deletion. Any records
+ * left after a crash therefore identify orphaned data. Thread-safe.
  */
 final class OpenUploads {
     private static final Logger LOG = LoggerFactory.getLogger(OpenUploads.class);
@@ -52,7 +52,7 @@ final class OpenUploads {
     }
 
     /**
-     * Returns the change that records a chunk.
+     * Returns the store change that registers a pending upload.
      *
      * @param number a record number that is unique in the journal
      */
@@ -66,9 +66,9 @@ final class OpenUploads {
     }
 
     /**
-     * Adds to the transaction the removal of the records whose chunks it references or queues for deletion.
+     * Makes the transaction unregister the pending uploads whose chunks it references or queues for deletion.
      *
-     * @return their ids, to pass to {@link #ended} after the commit
+     * @return the file ids of those uploads, to pass to {@link #ended} after the commit
      */
     Set<FileId> end(StoreTransaction transaction) {
         if (records.isEmpty()) return Set.of();
@@ -88,7 +88,7 @@ final class OpenUploads {
         return ended;
     }
 
-    /** Adds to the transaction the removal of the records of ids under which nothing was stored. */
+    /** Makes the transaction unregister pending uploads whose file ids were never used. */
     void endUnused(Collection<FileId> ids, StoreTransaction transaction) {
         for (FileId id : ids) {
             Long number = records.remove(id);

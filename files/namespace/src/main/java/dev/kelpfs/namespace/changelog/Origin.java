@@ -17,7 +17,8 @@ public record Origin(List<Integer> signatures, boolean fromOtherCluster) {
     }
 
     /**
-     * Returns the origin for implied changes, such as created parent directories, which other filers make on their own.
+     * Returns the origin for side effects such as implicitly created parent directories, which other filers create
+     * independently.
      */
     public Origin ofSideEffect() {
         return new Origin(List.of(), fromOtherCluster);

@@ -14,14 +14,14 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks renamed directories whose contents have no events, and therefore no versions, yet. Until they do, the rename
- * counts as the latest change to everything below both paths. If another filer received such a path with its previous
- * version and a power loss undid the rename here, two different states would share a version. Modified only by the
- * thread that writes a group; readable by any thread.
+ * Tracks directory renames whose per-entry events and versions have not been written yet. Until they are, the rename
+ * counts as the latest change to everything below both paths. Otherwise a peer could receive a moved entry with its old
+ * version, and if a power loss then undid the rename here, two different states would share one version. Modified only
+ * by the group commit writer; readable by any thread.
  */
 public final class PendingRenames {
     private final EntryStore store;
-    /** Keyed by the timestamp of the directory's own event, which is also the record number. */
+    /** Pending renames, keyed by the timestamp of the rename event, which is also the journal record number. */
     private final Map<Long, Move> moves = new ConcurrentHashMap<>();
 
     /**
@@ -62,10 +62,10 @@ public final class PendingRenames {
     }
 
     /**
-     * Determines whether a directory was renamed although its commit failed. Both paths must have stayed locked since
-     * then, and the store must have applied a later change.
+     * Resolves the outcome of a directory rename whose commit reported a failure. Both paths must have stayed locked
+     * since then, and the store must have applied a later change.
      *
-     * @return the record number, or empty if the directory was not renamed
+     * @return the journal record number, or empty if the rename was not applied
      */
     public OptionalLong find(DirectoryMove move) throws IOException {
         for (JournalRecord open : recorded()) {
@@ -100,8 +100,8 @@ public final class PendingRenames {
     }
 
     /**
-     * Returns the timestamp of the latest rename that affects a path, 0 if there is none, or empty if the outcome of
-     * one is unknown.
+     * Returns the timestamp of the latest pending rename that affects a path, or 0 if there is none. Returns empty if
+     * the outcome of such a rename is unknown.
      */
     OptionalLong nanosOf(EntryPath path) {
         long latest = 0;

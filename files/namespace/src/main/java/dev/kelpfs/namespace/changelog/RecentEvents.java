@@ -23,7 +23,7 @@ final class RecentEvents {
     /**
      * Creates an empty cache.
      *
-     * @param afterNanos a time that no existing event exceeds
+     * @param afterNanos a time at or after the latest existing event
      */
     RecentEvents(long afterNanos) {
         this.afterNanos = afterNanos;
@@ -42,7 +42,10 @@ final class RecentEvents {
         }
     }
 
-    /** Clears the cache because it is unknown which events up to this time reached the store. */
+    /**
+     * Clears the cache after a failed write, when it is unknown which events up to {@code untilNanos} reached the
+     * store.
+     */
     synchronized void invalidate(long untilNanos) {
         events.clear();
         bytes = 0;

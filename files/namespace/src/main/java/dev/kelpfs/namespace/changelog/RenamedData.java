@@ -26,17 +26,17 @@ import java.util.Set;
  * paths references it. Recorded only while other filers share the namespace.
  */
 public final class RenamedData {
-    /** Placeholder for additional unrecorded paths, which means the data must be kept. */
+    /** Marker meaning that a chunk has had too many paths to track, so its data must be kept. */
     public static final String MORE = "";
 
     private static final ByteString PREFIX = ByteString.copyFromUtf8("kelp.d.");
     private static final int ID_BYTES = Integer.BYTES + Long.BYTES + Integer.BYTES;
     private static final int MAX_PATHS = 64;
-    /** A character that no path contains. */
+    /** Separates stored paths. NUL cannot occur in a path. */
     private static final String SEPARATOR = "\0";
 
     private final EntryStore store;
-    /** The changes made by the group being written. Confined to the writing thread. */
+    /** Updates made by the batch being written, which are not in the store yet. Confined to the writer thread. */
     private final Map<ByteString, Set<String>> writing = new HashMap<>();
 
     RenamedData(EntryStore store) {
@@ -56,7 +56,7 @@ public final class RenamedData {
         return paths;
     }
 
-    /** Drops the recorded paths of deleted data. */
+    /** Removes the rename records of chunks that have been deleted. */
     public void forget(List<FileChunk> chunks, StoreTransaction transaction) throws IOException {
         for (FileChunk chunk : chunks) {
             ByteString key = key(chunk);
@@ -68,7 +68,7 @@ public final class RenamedData {
         writing.clear();
     }
 
-    /** Records the paths between which this transaction moves data. */
+    /** Records the old and new paths of the chunks that this transaction moves. */
     void add(StoreTransaction transaction, List<StoreChange> changes) throws IOException {
         Map<ByteString, Set<String>> moved = new LinkedHashMap<>();
         for (FileChunk chunk : transaction.renamedChunks) add(key(chunk), transaction.renamedPaths, moved);
@@ -77,7 +77,7 @@ public final class RenamedData {
             EventNotification change = event.getEventNotification();
             String old = EntryPath.of(event.getDirectory(), change.getOldEntry().getName())
                     .toString();
-            // An entry replaced in place either keeps its data or drops it.
+            // An in-place replacement cannot move chunks to another path.
             if (transaction.events.size() == 1 && old.equals(newPath(change))) continue;
             for (FileChunk chunk : change.getOldEntry().getChunksList()) oldPaths.put(key(chunk), old);
         }

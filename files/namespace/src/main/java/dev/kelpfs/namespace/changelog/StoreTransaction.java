@@ -38,14 +38,14 @@ public final class StoreTransaction {
     Optional<DirectoryMove> move = Optional.empty();
     OptionalLong announcedMove = OptionalLong.empty();
     Optional<Replicated> replicated = Optional.empty();
-    /** This transaction's events get timestamps later than this. */
+    /** Lower bound (exclusive) for the timestamps of this transaction's events. */
     long afterNanos;
 
     final Set<EntryPath> unversioned = new HashSet<>();
     List<FileChunk> renamedChunks = List.of();
     List<String> renamedPaths = List.of();
 
-    /** The path that this transaction updates to another filer's state. */
+    /** A path and its version, as replicated from another filer. */
     record Replicated(EntryPath path, EntryVersion version) {}
 
     StoreTransaction(EntryReader store) {
@@ -152,14 +152,17 @@ public final class StoreTransaction {
     }
 
     /**
-     * Records that the events for a moved directory's contents are still pending. The record is numbered after the
-     * move's event.
+     * Records that the events for a moved directory's contents are still pending. The journal record's number is the
+     * timestamp of the move event.
      */
     public void announceLater(DirectoryMove contents) {
         move = Optional.of(contents);
     }
 
-    /** Removes a pending-move record, because this transaction contains the last events for the contents. */
+    /**
+     * Removes a pending-move record. Called on the transaction that publishes the last events for the directory's
+     * contents.
+     */
     public void announced(long number) {
         announcedMove = OptionalLong.of(number);
         changes.add(new StoreChange.Remove(Journal.MOVES, number, number));
@@ -171,7 +174,9 @@ public final class StoreTransaction {
         renamedPaths = paths;
     }
 
-    /** Assigns a path's change the version it has on another filer, instead of a new one. */
+    /**
+     * Records the change to a path under the version assigned by the originating filer, instead of a new local version.
+     */
     public void replicate(EntryPath path, EntryVersion version) {
         replicated = Optional.of(new Replicated(path, version));
         supersede(version);
@@ -186,8 +191,8 @@ public final class StoreTransaction {
     }
 
     /**
-     * Marks a change that every filer makes independently, such as removing an expired file, so that it never
-     * supersedes another filer's change.
+     * Leaves the path's version unchanged, so that this change never supersedes another filer's. Used for changes that
+     * every filer makes independently, such as removing an expired file.
      */
     public void keepVersion(EntryPath path) {
         unversioned.add(path);
@@ -226,7 +231,7 @@ public final class StoreTransaction {
             unneeded.add(DataDeletion.newBuilder().addAllChunks(chunks).build());
     }
 
-    /** Records that data is about to be stored under an id, for an entry that will be written later. */
+    /** Registers a file id as a pending upload. */
     void beginUpload(FileId id) {
         uploads.add(id);
     }
@@ -241,7 +246,10 @@ public final class StoreTransaction {
         return changes.size() + renamedPaths.size();
     }
 
-    /** Adds an event. Changes to the filer's own event files emit none, or each event would trigger another. */
+    /**
+     * Adds an event. Changes to the filer's own event log files are skipped, since each event would otherwise trigger
+     * another.
+     */
     private void announce(EntryPath path, Origin origin, EventNotification.Builder event) {
         if (path.isBelow(EVENT_FILES) || path.equals(EVENT_FILES)) return;
         event.addAllSignatures(origin.signatures()).setIsFromOtherCluster(origin.fromOtherCluster());

@@ -43,7 +43,7 @@ public final class FileLocks {
         /** Another owner holds a conflicting lock. */
         record Conflict(PosixLockRange with) implements Result {}
 
-        /** Undecided while locks are being reclaimed; the client must retry. */
+        /** The filer is in its lock recovery grace period, or the file has too many locks; the client must retry. */
         record RetryLater() implements Result {}
     }
 
@@ -74,7 +74,7 @@ public final class FileLocks {
                 .findFirst();
     }
 
-    /** Releases all of an owner's locks on a file that are of the same kind as the given one. */
+    /** Releases all of an owner's locks of one kind (flock or POSIX) on a file. */
     public synchronized void release(String file, PosixLockRange owner) {
         List<PosixLockRange> locks = files.get(file);
         if (locks == null) return;

@@ -21,9 +21,9 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * Named distributed locks with leases. The owner renews its lease with a token that changes on every renewal. Locks are
- * persisted and survive a restart, as do the monotonically increasing fencing numbers of the grants. Thread-safe.
- * Source: docs/protocol/filer.md, Named locks.
+ * Named distributed locks with leases. The owner renews its lease with a token that changes on every renewal. Locks and
+ * their monotonically increasing fencing numbers are persisted and survive a restart. Thread-safe. Source:
+ * docs/protocol/filer.md, Named locks.
  */
 public final class NamedLocks {
     private static final String KEY_PREFIX = "kelp.lock.";
@@ -39,7 +39,7 @@ public final class NamedLocks {
     private final ChangeLog log;
     private final InstantSource clock;
     private final RandomGenerator random;
-    /** Locks granted since startup. This and all following fields are guarded by {@code this}. */
+    /** Locks granted since startup, by name. */
     @GuardedBy("this")
     private final Map<String, Lock> granted = new HashMap<>();
 
@@ -120,9 +120,8 @@ public final class NamedLocks {
 
     /**
      * Takes over locks granted by another filer, along with their tokens, so that their owners can renew them here and
-     * no other client can acquire them before they expire. Between two grants of the same name, the higher generation
-     * wins, then the higher renewal count. Generations that this filer issues later are higher than all it has taken
-     * over.
+     * no other client can acquire them before they expire. If two grants have the same name, the higher generation
+     * wins, with ties broken by renewal count. This filer's generation counter advances past every lock it takes over.
      */
     public synchronized void takeOver(Collection<Lock> locks) throws IOException {
         long now = nowNanos();
@@ -141,7 +140,7 @@ public final class NamedLocks {
         if (!newer.isEmpty()) store(List.copyOf(newer.values()));
     }
 
-    /** Releases a lock that was released on the granting filer, unless it has been granted again since. */
+    /** Applies an unlock replicated from the granting filer, unless the lock has been granted again since. */
     public synchronized void released(Lock lock) throws IOException {
         Optional<Lock> held = find(lock.getName());
         if (held.isPresent() && AGE.compare(lock, held.get()) >= 0) remove(lock.getName());

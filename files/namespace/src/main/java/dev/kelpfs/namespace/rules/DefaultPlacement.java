@@ -13,7 +13,8 @@ public record DefaultPlacement(String collection, String replication, String dis
     public static final DefaultPlacement NONE = new DefaultPlacement("", "", "", "", "");
 
     /**
-     * Returns a file's collection, in order of precedence: its bucket's, the requested one, the rule's, the default.
+     * Returns a file's collection. In order of precedence, it comes from the bucket, the request, the path rule, or the
+     * default.
      *
      * @param requested empty if the request specifies none
      */

@@ -34,8 +34,8 @@ public record PathPlacement(
     }
 
     /**
-     * Returns the placement for a writer with preferences. These take precedence over the rules, but a bucket's data
-     * always goes in its collection.
+     * Returns the placement for new data, with the client's preferences overriding the path rules. A bucket's data
+     * always goes in the bucket's collection.
      *
      * @throws IllegalArgumentException if the placement is invalid
      */

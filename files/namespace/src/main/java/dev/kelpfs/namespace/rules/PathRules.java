@@ -24,10 +24,7 @@ public final class PathRules {
     private final List<PathConf> shortestFirst;
     private final boolean isLoaded;
 
-    /**
-     * Returns rules that make everything read-only, for use when the rules file cannot be read or parsed, since its
-     * rules might forbid a write.
-     */
+    /** Returns rules that make every path read-only. Used to fail safe when the rules file cannot be read or parsed. */
     public static PathRules readOnly() {
         return new PathRules(
                 List.of(PathConf.newBuilder()
@@ -64,7 +61,8 @@ public final class PathRules {
     }
 
     /**
-     * Describes what is read-only for use in messages, including the reason if no rule is the cause.
+     * Returns the read-only path prefix for an error message, or an explanation if everything is read-only because the
+     * rules could not be loaded.
      *
      * @param rule the path's rule
      */
@@ -80,7 +78,8 @@ public final class PathRules {
      */
     public PathConf at(EntryPath path) {
         PathConf merged = at(path.toString());
-        // Otherwise a rule could never be revoked, and a TTL would expire all the rules.
+        // Exempt the rules file itself: a read-only rule could otherwise never be removed, and a TTL would expire the
+        // file.
         return path.equals(FILE)
                 ? merged.toBuilder()
                         .clearReadOnly()
@@ -99,7 +98,7 @@ public final class PathRules {
         return merged;
     }
 
-    /** Returns whether files at or below one path can have a different TTL than at the other. */
+    /** Returns whether moving files between the two subtrees could change their TTL. */
     public boolean mayDiffer(EntryPath one, EntryPath other) {
         if (shortestFirst.stream().allMatch(rule -> rule.getTtl().isEmpty())) return false;
         boolean isBelow = shortestFirst.stream()
@@ -166,16 +165,16 @@ public final class PathRules {
     }
 
     /**
-     * Returns whether a rule makes files below this path write-once, so that each must be checked before a move or
-     * delete.
+     * Returns whether a write-once rule may apply below this path, in which case every file must be checked before a
+     * move or delete.
      */
     public boolean mayProtectBelow(EntryPath path) {
         return isAnyBelow(path, PathConf::getWorm);
     }
 
     /**
-     * Returns whether a rule may reject files that are moved below this path with their directory, so that each must be
-     * checked.
+     * Returns whether a write-once or read-only rule may apply below this path, in which case every file moved there
+     * must be checked.
      */
     public boolean mayRejectBelow(EntryPath path) {
         return isAnyBelow(path, rule -> rule.getWorm() || rule.getReadOnly());

@@ -22,12 +22,12 @@ final class DirectoryIds {
     static final long NONE = 0;
     private static final long ROOT = 1;
     private static final long FIRST_FREE = 2;
-    /** Each cached id takes about 150 bytes. */
+    /** Maximum number of cached directory ids, at about 150 bytes each. */
     private static final int MAX_CACHED = 100_000;
 
     private static final byte[] NEXT_ID = key(0, "");
 
-    /** A name within a directory, which is the key of a directory or entry. */
+    /** A row key: a parent directory id and a name. */
     record Row(long parent, String name) {
         byte[] key() {
             return DirectoryIds.key(parent, name);
@@ -149,7 +149,7 @@ final class DirectoryIds {
             put(new Row(findOrCreate(to.parent()), to.name()), id);
         }
 
-        /** Must be called after the batch is written. */
+        /** Publishes the changes to the id cache. Must be called after the batch is written. */
         void written() {
             changed.forEach((row, id) -> {
                 if (id == NONE) cache.asMap().remove(row);

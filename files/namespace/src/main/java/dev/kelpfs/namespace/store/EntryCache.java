@@ -10,24 +10,23 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches recently read entries and negative lookups. Rows being written are not served from the cache until the write
- * finishes, so a reader never sees an older state than an earlier reader did. Thread-safe, except that writes must be
- * serialized.
+ * Caches recently read entries and negative lookups. Rows being written bypass the cache until the write finishes,
+ * which keeps reads monotonic. Thread-safe, except that writes must be serialized.
  */
 final class EntryCache {
     private static final long MAX_BYTES = 32 << 20;
-    /** Larger entries, which have very many chunks, would evict too many others. */
+    /** Maximum size of a cached entry. Larger entries, which have many chunks, would evict too many others. */
     private static final int MAX_ENTRY_BYTES = 16 << 10;
-    /** Estimated in-memory size of a small entry and its key. Each serialized byte adds about four more. */
+    /** Estimated fixed heap overhead of a cached entry and its key. Each serialized byte adds about four more bytes. */
     private static final int BYTES_PER_ENTRY = 600;
     /** Sentinel for a row whose state must be read from the store. */
     static final Entry UNKNOWN = Entry.newBuilder().setName("unknown").build();
-    /** Sentinel for a row that is being written. Compared by identity, like the next one. */
+    /** Sentinel for a row that is being written. Compared by identity. */
     private static final Entry CHANGING = Entry.newBuilder().setName("changing").build();
     /** Sentinel for a row that does not exist. */
     private static final Entry ABSENT = Entry.newBuilder().setName("absent").build();
 
-    /** Entries with weight 0 are never evicted. */
+    /** The cache. Rows being written have weight 0, so they are never evicted. */
     private final Cache<DirectoryIds.Row, Entry> entries = Caffeine.newBuilder()
             .maximumWeight(MAX_BYTES)
             .weigher((DirectoryIds.Row row, Entry entry) ->

@@ -54,10 +54,10 @@ public interface EntryStore extends EntryReader, AutoCloseable {
     }
 
     /**
-     * Waits for the store to finish its pending work on a moved directory. Otherwise a change below it would wait for
-     * that work, blocking all later changes.
+     * Waits for the store to finish moving a renamed directory's contents. Call this before committing a change below
+     * the directory, which would otherwise block all later commits while it waits.
      *
-     * @throws IOException also if it takes longer than a minute
+     * @throws IOException if the store fails or the wait exceeds one minute
      */
     default void settle(EntryPath directory) throws IOException {}
 

@@ -59,7 +59,7 @@ public class MemoryStore implements EntryStore {
         return Optional.ofNullable(children(path.parent()).get(path.name()));
     }
 
-    /** Looks up an entry, blocking for at most one other call. */
+    /** Looks up an entry. Blocks only briefly on the store's lock. */
     @Override
     public Optional<Entry> findNow(EntryPath path) {
         return find(path);
@@ -141,7 +141,7 @@ public class MemoryStore implements EntryStore {
         return directories.computeIfAbsent(directory, missing -> new TreeMap<>(BY_BYTES));
     }
 
-    /** Returns the same retention as in-memory databases. */
+    /** Returns one day, the same retention as for external in-memory databases. */
     @Override
     public Duration eventRetention() {
         return Duration.ofDays(1);

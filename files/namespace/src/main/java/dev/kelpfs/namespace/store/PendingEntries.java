@@ -111,9 +111,9 @@ public final class PendingEntries implements EntryReader {
         }
 
         /**
-         * Visits the changed entries up to and including the given name, or all of them if it is absent.
+         * Visits the pending entries up to and including the given name, or all of them if {@code name} is empty.
          *
-         * @return whether the name itself was changed
+         * @return whether the name itself has a pending change
          */
         boolean upTo(Optional<String> name) {
             boolean isReplaced = false;

@@ -63,7 +63,7 @@ final class RocksDbFiles implements AutoCloseable {
         ColumnFamilyOptions family = new ColumnFamilyOptions()
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setLevelCompactionDynamicLevelBytes(true)
-                // Add a memtable bloom filter, because every new name is first looked up and not found.
+                // Add a memtable bloom filter, because every create starts with a lookup that misses.
                 .setMemtablePrefixBloomSizeRatio(MEMORY_FILTER_SHARE)
                 .setMemtableWholeKeyFiltering(true)
                 .setTableFormatConfig(new BlockBasedTableConfig()
@@ -99,9 +99,9 @@ final class RocksDbFiles implements AutoCloseable {
     }
 
     /**
-     * Loads the native library. An installation ships it as a file; an application that embeds Kelp has it in a jar,
-     * from which it is extracted into the store directory. By default, RocksDB would write 17 MB to the temporary
-     * directory and leave it there if the process is killed.
+     * Loads the RocksDB native library. A Kelp installation ships it as a file. When Kelp is embedded, the library is
+     * extracted from its jar into the store directory, because RocksDB would otherwise write 17 MB to the temporary
+     * directory and leak it if the process is killed.
      */
     private static void loadLibrary(Path directory) {
         if (directory.toFile().isDirectory()) {

@@ -244,7 +244,10 @@ public final class RocksDbStore implements EntryStore {
         }
     }
 
-    /** Removes an empty directory's id in a separate write. An unused id left by a crash is harmless. */
+    /**
+     * Removes the id of a deleted directory once it is empty. This is a separate write, since an unused id left by a
+     * crash is harmless.
+     */
     private void removeIdIfEmpty(EntryPath path) throws RocksDBException {
         long id = ids.find(path);
         if (id != DirectoryIds.NONE && isEmpty(files.entries, id) && isEmpty(files.directories, id)) ids.remove(path);
@@ -332,7 +335,7 @@ public final class RocksDbStore implements EntryStore {
         T run() throws RocksDBException, IOException;
     }
 
-    /** Keeps the store open while the call runs. */
+    /** Runs a call while preventing the store from being closed. */
     private <T> T whileOpen(Call<T> call) throws IOException {
         calls.increment();
         try {

@@ -2,7 +2,7 @@ package dev.kelpfs.namespace.subscription;
 
 import java.io.IOException;
 
-/** A subscriber requested events that are older than the change log retention. */
+/** Thrown when a subscriber requests events that are older than the change log retention. */
 public final class LogTruncatedException extends IOException {
     private static final long serialVersionUID = 1L;
 

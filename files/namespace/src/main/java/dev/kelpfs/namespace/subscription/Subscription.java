@@ -26,15 +26,15 @@ public final class Subscription {
     private static final int EVENTS_PER_PAGE = 256;
     private static final int PAGE_BYTES = 2 << 20;
     /**
-     * After this many skipped events, the subscriber is sent the current position so that it does not resume before
-     * them.
+     * Number of filtered-out events after which the subscriber is sent a progress marker, so that it does not rescan
+     * them after a reconnect.
      */
     private static final int MAX_SKIPPED_EVENTS = 1000;
 
     private static final Duration POLL_TIMEOUT = Duration.ofSeconds(1);
     /**
-     * Delay between polls while all events are the subscriber's own, so that a busy writer is not woken by each of its
-     * changes.
+     * Delay between polls while all new events originate from the subscriber itself, so that a busy writer's
+     * subscription does not wake up for each of its changes.
      */
     private static final Duration OWN_EVENTS_POLL_INTERVAL = Duration.ofMillis(3);
 
@@ -64,7 +64,7 @@ public final class Subscription {
     /**
      * Sends events until the requested end time or, if there is none, until the subscription ends.
      *
-     * @param isOver whether the subscription has ended
+     * @param isStopped returns true once the subscription has ended
      * @throws IOException if the subscriber disconnected or the log cannot be read
      */
     public void run(BooleanSupplier isOver) throws IOException {
@@ -75,7 +75,7 @@ public final class Subscription {
         }
         lastSentNanos = ticker.nanos() - HEARTBEAT_INTERVAL.toNanos();
         while (!isOver.getAsBoolean()) {
-            // Check before reading, so that no event before the end is missed.
+            // Check for the end time before reading, so that no event before it is missed.
             boolean isEndPast = request.getUntilNs() != 0 && isPast(request.getUntilNs());
             boolean hasRead = sendPage();
             if (!hasRead && isEndPast) return;
@@ -91,7 +91,7 @@ public final class Subscription {
         }
     }
 
-    /** Returns whether no future event can have this timestamp or an earlier one. */
+    /** Returns whether the log has passed this timestamp, so that all future events will be later. */
     private boolean isPast(long nanos) {
         return log.latestNanos() > nanos || log.settledNanos() > nanos;
     }

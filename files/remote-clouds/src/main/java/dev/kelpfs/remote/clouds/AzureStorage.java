@@ -80,7 +80,7 @@ final class AzureStorage implements RemoteStorage {
                             endpoints.check(
                                     URI.create(request.getHttpRequest().getUrl().toString()));
                         } catch (IOException rejected) {
-                            // Omit the cause, because the client retries requests that fail with a cause of this type.
+                            // Omit the cause: the Azure client would retry the request if it saw an IOException.
                             throw new IllegalStateException(rejected.getMessage());
                         }
                     }
@@ -106,7 +106,7 @@ final class AzureStorage implements RemoteStorage {
                     ? new StorageUnavailableException(message, rejected, isRejection)
                     : new IOException(message, rejected);
         } catch (RuntimeException failed) {
-            // The library wraps connection errors in several different ways.
+            // The Azure SDK wraps connection errors in several ways, so report the root cause.
             Throwable root = failed;
             while (root.getCause() != null) root = root.getCause();
             throw new StorageUnavailableException(operation + " failed: " + root, failed);
@@ -207,8 +207,8 @@ final class AzureStorage implements RemoteStorage {
     }
 
     /**
-     * Uploads in blocks, buffering one at a time so that the library can retry it. The blob changes only once all
-     * blocks are committed.
+     * Uploads the blob in blocks, buffering one block at a time so that the SDK can retry it. The blob changes only
+     * once all blocks are committed.
      */
     @Override
     public RemoteObject put(String bucket, String key, Content content, long bytes, String mime) throws IOException {

@@ -49,7 +49,7 @@ final class GoogleStorage implements RemoteStorage {
     private static final int READ_TIMEOUT_MILLIS = 60_000;
     /** Total time limit for a request, including retries. */
     private static final int MAX_ELAPSED_MILLIS = 30_000;
-    /** Buffered in memory per upload, so that a piece can be retried. */
+    /** Upload chunk size. Each upload buffers one chunk in memory so that it can be retried. */
     private static final int PIECE_BYTES = 8 << 20;
 
     private static final int PAGE = 1000;
@@ -85,12 +85,12 @@ final class GoogleStorage implements RemoteStorage {
     }
 
     /**
-     * Loads service account or user credentials. Other types are rejected because they reference URLs and files that
-     * would be read.
+     * Loads service account or user credentials. Other credential types are rejected because they can make the server
+     * read arbitrary URLs and files.
      */
     private static GoogleCredentials login(String credentials, EndpointPolicy endpoints) throws IOException {
-        // Check every token connection, because a host name can resolve to a different address at any time and a
-        // response can redirect to another host.
+        // Check the endpoint on every token request, because DNS results can change at any time and a response can
+        // redirect to another host.
         HttpTransport tokens = new NetHttpTransport.Builder()
                 .setConnectionFactory(url -> {
                     endpoints.check(URI.create(url.toString()));
@@ -262,7 +262,10 @@ final class GoogleStorage implements RemoteStorage {
         return lookup(bucket, key).map(GoogleStorage::object);
     }
 
-    /** Looks up the object first, because GCS matches on the generation number rather than the ETag. */
+    /**
+     * Opens a byte range. The object is looked up first, because GCS conditional reads use the generation number rather
+     * than the ETag.
+     */
     @Override
     public InputStream open(String bucket, String key, String etag, long offset, long length) throws IOException {
         StorageObject now = lookup(bucket, key).orElseThrow(() -> new IOException(name(bucket, key) + " was deleted"));

@@ -70,7 +70,7 @@ final class S3Storage implements RemoteStorage {
                         .socketTimeout(READ_TIMEOUT))
                 .region(Region.of(settings.region()))
                 .forcePathStyle(settings.isPathStyle())
-                // Other providers do not support Amazon's newer checksums.
+                // Many S3-compatible providers do not support the newer AWS checksums.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
                 .credentialsProvider(
@@ -112,7 +112,7 @@ final class S3Storage implements RemoteStorage {
 
     private static boolean affectsAllObjects(SdkException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            // The content of one upload could not be read.
+            // Failing to read an upload's content is a local problem that affects only that object.
             if (cause instanceof UncheckedIOException) return false;
         }
         return !(failure instanceof S3Exception s3)
@@ -143,8 +143,7 @@ final class S3Storage implements RemoteStorage {
 
     @Override
     public void createBucket(String name) throws IOException {
-        // Amazon also requires the region as a location constraint, except in us-east-1; other providers do not support
-        // that.
+        // AWS requires a location constraint outside us-east-1, but other providers do not support one.
         boolean needsLocationConstraint =
                 settings.endpoint().isEmpty() && !settings.region().equals("us-east-1");
         try {

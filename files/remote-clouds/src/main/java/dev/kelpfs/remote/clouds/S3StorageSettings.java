@@ -92,7 +92,7 @@ record S3StorageSettings(
         return text.isEmpty() ? defaultValue : text;
     }
 
-    /** Omits the secret, because these settings are logged. */
+    /** Returns a description without the credentials, because these settings are logged. */
     @Override
     public String toString() {
         return "S3 at " + (endpoint.isEmpty() ? region : endpoint);

@@ -85,13 +85,12 @@ final class CassandraSession implements AutoCloseable {
                 .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, REQUEST_TIMEOUT)
                 .withClass(DefaultDriverOption.RETRY_POLICY_CLASS, SlowWriteRetries.class)
                 .withDuration(DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, Duration.ofMillis(connect))
-                // All requests have completed by shutdown. By default, the driver would wait two seconds for more,
-                // twice.
+                // All requests have completed by shutdown, so skip the driver's two default quiet periods of 2 s each.
                 .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
                 .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
                 .withDuration(DefaultDriverOption.RECONNECTION_BASE_DELAY, INITIAL_RECONNECT_DELAY)
                 .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, MAX_RECONNECT_DELAY);
-        // If none is configured, the contact points' data center is used as the local one.
+        // If localDC is not set, infer the local data center from the contact points.
         if (settings.text("localDC", "").isEmpty()) {
             options.withClass(DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS, DcInferringLoadBalancingPolicy.class);
         }

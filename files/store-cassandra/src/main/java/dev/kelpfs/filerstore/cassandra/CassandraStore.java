@@ -78,7 +78,7 @@ final class CassandraStore implements FilerStore {
         return bytes;
     }
 
-    /** Returns 1. Cassandra's logged batches are atomic, but slower than the filer's own change record. */
+    /** Returns 1. Cassandra's logged batches are atomic, but slower than the filer's own write-ahead record. */
     @Override
     public int maxAtomicChanges() {
         return 1;
@@ -101,7 +101,10 @@ final class CassandraStore implements FilerStore {
         }
     }
 
-    /** Does nothing. Writes are acknowledged by a quorum of replicas, and when they reach disk is a server setting. */
+    /**
+     * Does nothing. Writes are acknowledged by a quorum of replicas, and Cassandra's configuration determines when they
+     * reach disk.
+     */
     @Override
     public void sync() {}
 

@@ -38,7 +38,7 @@ import java.util.function.Function;
 final class EtcdConnections implements AutoCloseable {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration MAX_TIMEOUT = Duration.ofMinutes(1);
-    /** How long to keep retrying unavailable members, which gives the others time to elect a leader. */
+    /** How long to keep retrying while members are unavailable, which allows time for a leader election. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(3);
 
     private static final long RETRY_BACKOFF_MILLIS = 50;
@@ -129,7 +129,8 @@ final class EtcdConnections implements AutoCloseable {
 
     /** Runs an idempotent call, with retries. */
     <T> T call(Function<KVGrpc.KVBlockingStub, T> call) throws IOException {
-        // One client's thread also writes other clients' changes, which must not fail if that client disconnects.
+        // Detach from the caller's gRPC context: with group commit, this thread also writes other clients' changes,
+        // which must not be cancelled if its own client disconnects.
         Context client = Context.ROOT.attach();
         try {
             return callWithRetries(call);
@@ -158,8 +159,8 @@ final class EtcdConnections implements AutoCloseable {
                         !isNewToken && (isAuthDisabled || !sent.isEmpty()) && rejectsToken(failed.getStatus());
                 boolean isUnavailable = failed.getStatus().getCode() == Status.Code.UNAVAILABLE
                         && ticker.since(begin).compareTo(RETRY_TIMEOUT) < 0;
-                // A member that lost power times out instead of refusing connections, so use another member for the
-                // next call.
+                // A member that lost power times out instead of refusing connections, so switch to the next member for
+                // later calls.
                 if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED)
                     member = (current + 1) % members.size();
                 if (!isTokenStale && !isUnavailable) throw failure(failed);
@@ -185,8 +186,8 @@ final class EtcdConnections implements AutoCloseable {
     }
 
     /**
-     * Returns whether etcd rejected the token. JWT tokens are invalidated by any user or role change, and a request
-     * without a token has no user name.
+     * Returns whether etcd rejected the auth token. Any user or role change invalidates JWT tokens, and a missing token
+     * is reported as an empty user name.
      */
     private static boolean rejectsToken(Status status) {
         String reason = String.valueOf(status.getDescription());

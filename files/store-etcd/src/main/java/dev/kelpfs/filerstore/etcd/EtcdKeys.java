@@ -26,7 +26,7 @@ final class EtcdKeys {
         return prefix.concat(ByteString.copyFromUtf8(directory)).concat(NUL).concat(ByteString.copyFromUtf8(name));
     }
 
-    /** Returns the smallest possible key of a row after this name. */
+    /** Returns the smallest key that sorts after the given row. */
     ByteString after(String directory, String name) {
         return row(directory, name).concat(NUL);
     }

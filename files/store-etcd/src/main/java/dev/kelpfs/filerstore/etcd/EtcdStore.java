@@ -16,9 +16,12 @@ import java.util.Optional;
 
 /** Stores rows in etcd, applying changes as transactions. The filer removes expired entries itself. */
 final class EtcdStore implements FilerStore {
-    /** etcd allows 128 operations per transaction by default, and one is used for fencing. */
+    /** Maximum operations per transaction. etcd allows 128 by default, and fencing uses one. */
     private static final int MAX_TXN_OPS = 120;
-    /** etcd's default request limit is 1.5 MiB, including the overhead around names and values. */
+    /**
+     * Maximum payload per transaction, leaving headroom for protocol overhead under etcd's default request limit of 1.5
+     * MiB.
+     */
     private static final int MAX_TXN_BYTES = 1 << 20;
 
     private static final int MAX_REQUEST_BYTES = 5 << 18;

@@ -25,8 +25,8 @@ final class EtcdTransactions {
     private final ByteString key;
     private final ByteString owner;
     /**
-     * The expected value of the key, or empty if it is absent. Never a value that another filer wrote after this one
-     * started.
+     * The expected value of the fencing key, or empty if the key is absent. Never set to a value that another filer
+     * wrote after this filer's first transaction.
      */
     private Optional<ByteString> last;
 
@@ -53,7 +53,7 @@ final class EtcdTransactions {
      * @throws IOException on failure; the outcome is then unknown, but the changes are never partially applied
      */
     void run(List<RequestOp> changes) throws IOException {
-        // The previous filer may have written its last changes after this one connected.
+        // Reread the fencing key, because the previous filer may have written more changes since we connected.
         if (number == 0) last = connections.find(key);
         ByteString next = owner.concat(ByteString.copyFromUtf8(Long.toString(++number)));
         while (true) {
@@ -71,12 +71,11 @@ final class EtcdTransactions {
             // Do not remember this value, or the next transaction would match it and overwrite the other filer's
             // changes.
             if (found.isEmpty() || !found.get().startsWith(owner)) {
-                throw new IOException("fenced: another filer is now writing to the metadata store " + connections
-                        + "; stop one of the two");
+                throw new IOException("fenced: another filer is now writing to the metadata store " + connections + "; stop one of the two filers");
             }
             last = found;
-            // This transaction was applied and its first response was lost. Otherwise an earlier one was applied that
-            // appeared to have failed.
+            // If the key holds this transaction's number, it succeeded and the response was lost. Otherwise an earlier
+            // transaction that appeared to fail was applied, so retry.
             if (found.get().equals(next)) return;
         }
     }

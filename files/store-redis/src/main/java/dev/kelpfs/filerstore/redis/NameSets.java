@@ -12,7 +12,7 @@ import redis.clients.jedis.UnifiedJedis;
 
 /** The Redis data structure that holds a directory's names. */
 enum NameSets {
-    /** A sorted set with equal scores, which Redis orders by byte value. */
+    /** A sorted set whose members all have the same score, so that Redis orders them by byte value. */
     SORTED(Command.ZREM) {
         @Override
         CommandArguments add(byte[] set, byte[] name) {
@@ -58,6 +58,6 @@ enum NameSets {
 
     abstract CommandArguments add(byte[] set, byte[] name);
 
-    /** Returns the next names in byte order. */
+    /** Returns up to {@code limit} names starting at {@code from}, in byte order. */
     abstract List<byte[]> next(UnifiedJedis redis, byte[] set, byte[] from, boolean inclusive, int limit);
 }

@@ -41,7 +41,7 @@ final class RedisConnections implements AutoCloseable {
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(2);
 
     private static final int IMMEDIATE_ATTEMPTS = 3;
-    /** The key may have moved to another server in the meantime. */
+    /** Maximum attempts per Redis Cluster command. Retries are needed because a key can migrate to another node. */
     private static final int MAX_CLUSTER_ATTEMPTS = 5;
 
     private static final long RETRY_BACKOFF_MILLIS = 50;
@@ -195,14 +195,14 @@ final class RedisConnections implements AutoCloseable {
      * @throws IOException if the server evicts arbitrary keys when full, which would lose files
      */
     void requireNoEviction() throws IOException {
-        // A single command cannot query several servers.
+        // Skip the check for Redis Cluster, where INFO describes only one node.
         if (isCluster) return;
         String memory;
         try {
             memory = new String((byte[]) commands.sendCommand(Command.INFO, "memory"), US_ASCII);
         } catch (JedisException unknown) {
-            // Either the server is unreachable, which the next call will report, or this user may not read its
-            // settings.
+            // Skip the check: either the server is unreachable, which the next call will report, or this user may not
+            // run INFO.
             return;
         }
         if (!memory.contains("maxmemory_policy:allkeys") || memory.contains("maxmemory:0\r")) return;
@@ -213,7 +213,7 @@ final class RedisConnections implements AutoCloseable {
 
     IOException failure(JedisException failed) {
         String advice = isFull(failed)
-                ? " Redis is full: raise its maxmemory or delete files (their events still use space for a day)"
+                ? " Redis is full: raise its maxmemory or delete files (change log events keep using space" + " for one day)"
                 : "";
         return new IOException("filer metadata store (" + description + ") failed: " + reason(failed) + advice, failed);
     }

@@ -22,13 +22,16 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Stores rows in Redis. {@link RedisKeys} and {@link NameSets} describe the layout. */
 final class RedisStore implements FilerStore {
-    /** Redis blocks all other clients during a transaction, so its size is limited. */
+    /** Maximum number of keys per transaction. Redis blocks all other clients while a transaction runs. */
     private static final int MAX_KEYS_PER_TRANSACTION = 20_000;
-    /** Redis handles one request at a time, so two in flight keep it busy. */
+    /** Maximum number of concurrent read batches. Redis is single-threaded, so two requests in flight keep it busy. */
     private static final int MAX_CONCURRENT_READS = 2;
 
     private static final int MAX_KEYS_PER_READ = 64;
-    /** Removes a name whose value has expired, unless it has since been rewritten. */
+    /**
+     * Lua script that removes an expired entry's name from its directory set, unless the entry has since been
+     * rewritten.
+     */
     private static final byte[] REMOVE_NAME_SCRIPT = """
             if redis.call('EXISTS', KEYS[1]) == 0 then return redis.call(ARGV[1], KEYS[2], ARGV[2]) end""".getBytes(US_ASCII);
 
@@ -57,7 +60,7 @@ final class RedisStore implements FilerStore {
 
     @Override
     public List<Optional<byte[]>> findAll(List<RowName> rows) throws IOException {
-        // A single command cannot query several servers.
+        // MGET cannot span Redis Cluster nodes.
         if (connections.isCluster()) return FilerStore.super.findAll(rows);
         return reads.readAll(
                 rows.stream().map(row -> keys.row(row.directory(), row.name())).toList());
@@ -69,7 +72,7 @@ final class RedisStore implements FilerStore {
     }
 
     private Optional<byte[]> get(byte[] key) throws IOException {
-        // A single command cannot query several servers.
+        // Reads are not batched in Redis Cluster, because MGET cannot span nodes.
         return connections.isCluster() ? getAll(List.of(key)).getFirst() : reads.read(key);
     }
 
@@ -125,7 +128,7 @@ final class RedisStore implements FilerStore {
         }
     }
 
-    /** Reads values with one command per key, because a single command cannot query several servers. */
+    /** Reads values with one GET per key, because MGET cannot span Redis Cluster nodes. */
     private List<byte[]> valuesInCluster(String directory, List<String> names) throws IOException {
         List<CommandArguments> commands = new ArrayList<>();
         for (String name : names) commands.add(new ClusterCommandArguments(Command.GET).key(keys.row(directory, name)));
@@ -142,7 +145,8 @@ final class RedisStore implements FilerStore {
             try {
                 return pipelined(commands);
             } catch (RuntimeException failed) {
-                // The pipeline does not follow migrating keys, and can fail with any exception if a connection is lost.
+                // Fall back to individual commands: the pipeline does not follow redirects for migrating keys, and can
+                // throw any exception when a connection is lost.
                 return commands.stream()
                         .map(command -> connections.commands().executeCommand(command))
                         .toList();
@@ -160,8 +164,8 @@ final class RedisStore implements FilerStore {
     }
 
     /**
-     * Removes the name of an expired row. In Redis Cluster the two keys are on different servers, so the name remains
-     * until it is rewritten or deleted.
+     * Removes an expired row's name from its directory set. Skipped in Redis Cluster, where the two keys are on
+     * different nodes; the name then remains until it is rewritten or deleted.
      */
     private void removeExpiredName(String directory, String name, byte[] member) throws IOException {
         if (connections.isCluster()) return;
@@ -186,8 +190,8 @@ final class RedisStore implements FilerStore {
         List<CommandArguments> commands = new ArrayList<>();
         for (RowChange change : changes) add(change, commands);
         if (transactions.isPresent()) {
-            // Otherwise a full server could never be emptied, because the filer writes internal records with every
-            // delete.
+            // Let changes that write no entries bypass maxmemory. Every delete also writes internal records, so a full
+            // server would otherwise reject the deletes that free space.
             boolean allowOom = changes.stream()
                     .noneMatch(change -> change instanceof RowChange.Put put
                             && put.directory().startsWith("/"));

@@ -22,16 +22,16 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Applies changes as serialized transactions, fenced against other filers. The key {@code kelp.filer} holds the random
- * id of the filer that most recently started writing, and every transaction watches and writes it. Redis therefore
- * discards a transaction that arrives after its sender abandoned it and sent others, and a filer detects on its next
- * change that another has taken over.
+ * id of the filer that most recently started writing, and every transaction watches and writes that key. Redis
+ * therefore discards a delayed transaction that arrives after newer ones, and a filer detects a takeover on its next
+ * write.
  */
 final class RedisTransactions {
     private static final int OWNER_BYTES = 16;
     /**
-     * Script that runs commands atomically even if the server is out of memory. Its key is the owner key. Its arguments
-     * are the expected owner (or empty), then each command's word count followed by its words. Requires Redis 7 or
-     * later.
+     * Lua script that runs commands atomically even if the server is out of memory. KEYS[1] is the owner key. ARGV
+     * holds the expected owner (or an empty string), then each command as an argument count followed by its arguments.
+     * Requires Redis 7 or later.
      */
     private static final byte[] ALLOW_OOM_SCRIPT = """
             #!lua flags=allow-oom
@@ -45,7 +45,7 @@ final class RedisTransactions {
             return 1""".getBytes(US_ASCII);
 
     private static final byte[] ANY_OWNER = {};
-    /** How long a connection that just responded is assumed healthy. No server restarts faster than this. */
+    /** How long a connection is assumed healthy after its last response. A server cannot restart within this time. */
     private static final Duration ASSUME_HEALTHY_FOR = Duration.ofMillis(10);
 
     private final RedisConnections connections;
@@ -53,13 +53,13 @@ final class RedisTransactions {
     private final byte[] ownerKey;
     private byte[] owner = newOwner();
     /**
-     * The previous owner, which reappears if the server is restored from a backup that predates this filer's first
+     * The previous owner id, which reappears if the server is restored from a backup that predates this filer's first
      * change.
      */
     private Optional<byte[]> previous = Optional.empty();
 
     private boolean hasBegun;
-    /** A connection that has been watching the key since the last transaction, or null if that failed. */
+    /** A connection that has been watching the owner key since the last transaction, or null if there is none. */
     private @Nullable Connection ready;
 
     private long readyNanos;
@@ -163,7 +163,7 @@ final class RedisTransactions {
             connection.sendCommand(Command.MULTI);
             commands.forEach(connection::sendCommand);
             connection.sendCommand(Command.EXEC);
-            // Saves a round trip in the next transaction.
+            // Pipeline the WATCH for the next transaction to save a round trip.
             watch(connection);
             List<Object> replies = connection.getMany(commands.size() + 4);
             List<Object> transactionReplies = replies.subList(0, commands.size() + 2);
@@ -200,11 +200,11 @@ final class RedisTransactions {
             }
             drop(last);
         }
-        // Nothing is sent until the key is watched, so it is safe to retry on another connection until then.
+        // No writes are sent until the owner key is watched, so this step is safe to retry on another connection.
         return connections.withRetries(this::watching);
     }
 
-    /** Discards a connection, so that one watching the key is never returned to the pool. */
+    /** Closes a connection instead of returning it to the pool, since it may still be watching the owner key. */
     private static void drop(Connection connection) {
         connection.setBroken();
         connection.close();
@@ -244,13 +244,13 @@ final class RedisTransactions {
         return found instanceof byte[] now && Arrays.equals(now, owner);
     }
 
-    /** Closes the retained connection. */
+    /** Closes the connection that was kept for the next transaction. */
     void close() {
         if (ready != null) drop(ready);
         ready = null;
     }
 
     private static JedisDataException fenced() {
-        return new JedisDataException("fenced: another filer is now writing to this database; stop one of the two");
+        return new JedisDataException("fenced: another filer is now writing to this database; stop one of the two filers");
     }
 }

@@ -6,12 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A MySQL address in the Go driver's format, {@code user:password@tcp(host:port)/database?tls=true}. Any other query
- * parameters only tune that driver.
+ * A MySQL address in the Go driver's format, {@code user:password@tcp(host:port)/database?tls=true}. Other query
+ * parameters are specific to that driver and are ignored.
  *
  * <p>Source: https://github.com/go-sql-driver/mysql#dsn-data-source-name
  *
- * @param tls the value of that parameter, or empty if absent
+ * @param tls the value of the {@code tls} parameter, or empty if absent
  */
 record DataSourceName(String user, String password, String host, int port, String database, String tls) {
     private static final Pattern FORM = Pattern.compile("(?:(.*)@)?(?:tcp)?(?:\\((.*)\\))?/([^/?]*)(?:\\?(.*))?");
@@ -19,7 +19,7 @@ record DataSourceName(String user, String password, String host, int port, Strin
     private static final Pattern PORT = Pattern.compile(":([0-9]{1,5})$");
     private static final int DEFAULT_PORT = 3306;
 
-    /** Parses a DSN. Errors do not show the invalid part, because the DSN contains a password. */
+    /** Parses a DSN. Error messages do not quote the input, because it contains a password. */
     static DataSourceName parse(String text) throws ConfigurationException {
         Matcher form = FORM.matcher(text);
         if (!form.matches()) {

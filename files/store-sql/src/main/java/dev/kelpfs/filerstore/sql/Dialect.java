@@ -11,7 +11,9 @@ enum Dialect {
             "dirhash BIGINT, name VARCHAR(65535) COLLATE \"C\", directory VARCHAR(65535), meta bytea, PRIMARY KEY (dirhash, name)",
             "",
             "ON CONFLICT (dirhash, name) DO UPDATE SET directory = EXCLUDED.directory, meta = EXCLUDED.meta"),
-    /** Names are compared without padding; otherwise {@code a} with and without a trailing space would be equal. */
+    /**
+     * MySQL and MariaDB. Names use a NO PAD collation, so that names differing only in trailing spaces are distinct.
+     */
     MYSQL(
             "org.mariadb.jdbc.Driver",
             '`',
@@ -63,8 +65,9 @@ enum Dialect {
     }
 
     /**
-     * Returns a PostgreSQL query that yields each row's value, or null, in the order of three arrays: hashes, names and
-     * directories. Each row is looked up by primary key, since a join could scan the whole table.
+     * Returns a PostgreSQL batch lookup query. It takes three parallel arrays (hashes, names and directories) and
+     * yields each row's value, or null, in input order. Each row is looked up by primary key, since a join could scan
+     * the whole table.
      */
     String findAll(String table) {
         return "SELECT (SELECT meta FROM " + quoted(table) + " AS stored"

@@ -239,7 +239,8 @@ final class SqlStore implements FilerStore {
             case RowChange.Delete delete -> {
                 Tables.Place at = tables.place(delete.directory());
                 Optional<Tables.Table> table = tables.find(connection, at.table());
-                // With a padding collation, this would delete the name without trailing spaces.
+                // Skip names that the table cannot hold: with a PAD SPACE collation, this would delete the row whose
+                // name has no trailing spaces.
                 if (table.isEmpty() || !table.get().canHold(delete.name())) return;
                 delete(at.table(), statements).add(new Object[] {hash(at.directory()), delete.name(), at.directory()});
             }

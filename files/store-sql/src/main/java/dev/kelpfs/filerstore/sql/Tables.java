@@ -37,7 +37,7 @@ final class Tables {
         return dialect;
     }
 
-    /** A directory as addressed within its table. */
+    /** A directory resolved to the table that holds it. */
     record Place(String table, String directory) {}
 
     private final Dialect dialect;
@@ -89,8 +89,8 @@ final class Tables {
     Table findOrCreate(Connection connection, String name) throws SQLException {
         Optional<Table> found = find(connection, name);
         if (found.isPresent()) return found.get();
-        // MariaDB has the first collation, and MySQL 8.0.17 or later the second. Without either, names cannot end in
-        // spaces.
+        // MariaDB has utf8mb4_nopad_bin, and MySQL 8.0.17 or later has utf8mb4_0900_bin. Without either, names cannot
+        // end in spaces.
         String collation = dialect != Dialect.MYSQL ? "" : text(connection, """
                 SELECT collation_name FROM information_schema.collations
                 WHERE collation_name IN ('utf8mb4_nopad_bin', 'utf8mb4_0900_bin') ORDER BY 1 DESC""").orElse("utf8mb4_bin");

@@ -44,7 +44,8 @@ final class HadoopContractTest {
         }
 
         /**
-         * Hadoop expects the writer to continue in the renamed file. In Kelp its next write fails, as HBase requires.
+         * Overridden because Hadoop expects the writer to continue in the renamed file. In Kelp, the next write fails
+         * instead, as HBase requires.
          */
         @Test
         @Override

@@ -7,7 +7,7 @@ import org.apache.hadoop.fs.FileContextMainOperationsBaseTest;
 import org.apache.hadoop.fs.FileSystemContractBaseTest;
 import org.junit.jupiter.api.BeforeEach;
 
-/** Hadoop's older tests, which exercise each of its two file system APIs as a whole. */
+/** Hadoop's older test suites for the {@code FileSystem} and {@code FileContext} APIs. */
 final class InterfaceTest {
     private InterfaceTest() {}
 

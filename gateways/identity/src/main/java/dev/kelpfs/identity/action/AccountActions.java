@@ -32,8 +32,8 @@ final class AccountActions {
     /**
      * Dependencies shared by the actions of all accounts.
      *
-     * @param kinds see {@link IamApi}
-     * @param tokens see {@link IamApi}
+     * @param kinds maps a policy action to the corresponding identity action
+     * @param tokens verifies tokens issued by identity providers
      */
     record Dependencies(
             StoredIdentities identities,

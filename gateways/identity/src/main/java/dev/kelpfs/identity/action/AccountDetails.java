@@ -155,9 +155,9 @@ record AccountDetails(IamFiles files, Users users, Groups groups, Roles roles, M
     }
 
     /**
-     * Writes the attached policies, skipping deleted ones, which no longer have any effect.
+     * Writes the attached policies, skipping any that have been deleted.
      *
-     * @param arns policy ARNs, keyed by the name stored in the holder's record
+     * @param arns policy ARNs, keyed by the name stored in the user, group or role record
      */
     private static void writeAttached(ResponseDocument response, List<String> names, Map<String, String> arns) {
         response.list(

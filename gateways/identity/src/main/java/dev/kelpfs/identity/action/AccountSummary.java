@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** Implements GetAccountSummary: an account's user, group, role and policy counts, and their quotas. */
 record AccountSummary(IamFiles files) {
-    /** Quota reported for the shared account, which has no limit; tools expect a number. */
+    /** Nominal quota reported for the default account. That account has no limit, but tools expect a number. */
     private static final int NOMINAL_QUOTA = 100_000;
 
     private static final Map<String, Integer> LIMITS = Map.of(

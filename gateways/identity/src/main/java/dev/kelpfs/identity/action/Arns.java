@@ -43,8 +43,8 @@ record Arns(IamAccount account) {
             String name = kind == RecordKind.PROVIDERS
                     ? parts.group(3)
                     : parts.group(3).substring(parts.group(3).lastIndexOf('/') + 1);
-            // In the shared account, a name that starts with an account number would resolve to another account's
-            // record.
+            // Reject names that start with an account number, which in the default account would resolve to another
+            // account's record.
             if (account.holds(AccountName.of(account.stored(name)))) return name;
         }
         throw IamError.VALIDATION_ERROR.failure("expected " + of(kind, "/", "<name>") + ", got \"" + arn + "\"");

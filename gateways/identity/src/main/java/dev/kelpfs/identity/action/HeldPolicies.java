@@ -29,9 +29,9 @@ final class HeldPolicies<M extends Message> {
     private static final String POLICY = "PolicyName";
 
     /**
-     * Describes one type of policy holder.
+     * Describes one type of IAM entity: user, group or role.
      *
-     * @param maxInlineLength limit on the combined length of a holder's inline policies, in characters
+     * @param maxInlineLength limit on the combined length of an entity's inline policies, in characters
      */
     private record HolderType<M extends Message>(
             RecordKind<M> kind,

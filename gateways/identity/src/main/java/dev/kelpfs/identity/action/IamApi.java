@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * <p>Source: docs/protocol/iam.md, Actions.
  */
 public final class IamApi {
-    /** Actions that every user may call on itself. */
+    /** Actions that all users may call on their own user. */
     private static final Set<String> SELF_SERVICE_ACTIONS =
             Set.of("GetUser", "ListAccessKeys", "ListUserPolicies", "ListAttachedUserPolicies", "ListGroupsForUser");
 
@@ -47,14 +47,14 @@ public final class IamApi {
     private final FileTree tree;
     private final AccountActions.Dependencies dependencies;
     private final boolean isReadOnly;
-    /** Created on the first call from each account. */
+    /** The actions of each account, created on the account's first call. */
     private final Map<IamAccount, AccountActions> byAccount = new ConcurrentHashMap<>();
 
     /** The level of IAM access that a gateway exposes. */
     public enum Access {
         /** All actions, subject to the caller's permissions. */
         CHANGES,
-        /** Sessions, and actions that do not modify users or policies. */
+        /** Only STS actions and IAM actions that do not modify users or policies. */
         READS,
         NONE
     }
@@ -122,9 +122,9 @@ public final class IamApi {
     }
 
     /**
-     * Returns the call with names and ARNs in their stored form, which is what policies must be evaluated against. This
-     * matters because names are looked up case-insensitively, and policies by the last segment of the ARN regardless of
-     * its path.
+     * Returns the call with names and ARNs in canonical form, so that authorization checks the record that will
+     * actually be accessed. Names are looked up case-insensitively, and policy ARNs are resolved by their last segment
+     * regardless of the path.
      */
     private static Call canonicalize(Call call, IamFiles files) throws IOException {
         if (call.isAnonymous()) return call;
@@ -167,7 +167,7 @@ public final class IamApi {
     }
 
     /**
-     * Evaluates the caller's policies. As in Ceph, a policy may refer to resources in the shared account with or
+     * Evaluates the caller's policies. As in Ceph, a policy may refer to resources in the default account with or
      * without the account number.
      */
     private static Decision decide(Call call, String resource) {
@@ -211,7 +211,8 @@ public final class IamApi {
         if (call.form().has("PolicySourceArn")) return call.form().text("PolicySourceArn");
         if (action.equals("CreatePolicy"))
             return resource(call, files, RecordKind.POLICIES, "PolicyName", Groups.MAX_NAME_LENGTH);
-        // Otherwise a user that may only manage itself could read information about all users.
+        // Authorize account-wide actions against "*". Otherwise a user allowed to manage only itself could read
+        // information about all users.
         boolean isAccountWide =
                 action.startsWith("List") || action.startsWith("GetAccount") || action.startsWith("Simulate");
         return call.caller().principal().isUser() && !isAccountWide

@@ -44,7 +44,9 @@ final class ManagedPolicies {
         this.clock = clock;
     }
 
-    /** Returns the ARN of a policy given the name stored in its holders, or empty if it has been deleted. */
+    /**
+     * Returns the ARN of a policy given the name under which it is attached, or empty if the policy has been deleted.
+     */
     static Optional<String> arn(IamFiles files, String name) throws IOException {
         if (BuiltInPolicies.ALL.containsKey(name)) return Optional.of(name);
         return files.find(RecordKind.POLICIES, name)

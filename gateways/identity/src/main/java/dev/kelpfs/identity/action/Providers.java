@@ -20,7 +20,10 @@ import java.util.function.UnaryOperator;
 
 /** IAM actions on OpenID Connect identity providers, whose tokens can be exchanged for sessions. */
 final class Providers {
-    /** Tag with the URL of the provider's public keys, for providers that are unreachable or do not advertise it. */
+    /**
+     * Tag that holds the provider's JWKS URL, for providers whose discovery document is unreachable or does not list
+     * one.
+     */
     static final String KEYS_TAG = "kelp:jwks-uri";
     /** Tag naming the claim that lists the policies for sessions without a role. */
     static final String POLICY_TAG = "kelp:policy-claim";
@@ -112,7 +115,7 @@ final class Providers {
 
     void get(Call call, ResponseDocument response) throws IOException {
         StoredRecord<IamProvider> provider = files.require(RecordKind.PROVIDERS, name(call));
-        // AWS supports only https and omits the scheme.
+        // AWS supports only https providers and returns the URL without the scheme.
         response.text("Url", provider.record().getUrl().replaceFirst("^https://", ""))
                 .texts("ClientIDList", provider.record().getClientIdsList())
                 .texts("ThumbprintList", provider.record().getThumbprintsList())

@@ -72,7 +72,7 @@ final class Sessions {
         session.addAllTransitiveTags(form.texts("TransitiveTagKeys"));
         if (form.text("RoleArn").isEmpty()) {
             limit(session, form, IamAccount.of(call.caller()));
-            // MinIO clients request a session with their own permissions.
+            // Without a RoleArn, as sent by MinIO clients, the session gets the caller's own permissions.
             PolicyRequest policyRequest =
                     request(call, call.caller().principal().arn(), "sts:AssumeRole");
             if (call.caller().decide(policyRequest) == Decision.DENY) throw accessDenied(call);
@@ -110,8 +110,8 @@ final class Sessions {
     }
 
     /**
-     * Returns whether the role trusts the caller. If it trusts a whole account, the caller's own policies must also
-     * allow assuming the role.
+     * Returns whether the role trusts the caller. If the trust policy names only the caller's account, the caller's own
+     * policies must also allow assuming the role.
      */
     private static boolean isTrusted(Call call, Role role, IamSession.Builder session) {
         List<String> actions = new ArrayList<>(List.of("sts:AssumeRole"));
@@ -132,7 +132,7 @@ final class Sessions {
         if (own == Decision.DENY || !caller.isWithinLimits(policyRequest)) return false;
         List<String> direct = new ArrayList<>(principal.ownNames());
         direct.addAll(principal.roleNames());
-        // The name may since have been reused by a different user.
+        // Drop names that referred to a different user when the trust policy was set.
         direct.removeIf(
                 name -> !role.trustedIds().getOrDefault(name, principal.id()).equals(principal.id()));
         List<String> account = List.of("arn:aws:iam::" + principal.account() + ":root", principal.account());
@@ -149,7 +149,7 @@ final class Sessions {
         return new PolicyRequest(List.of(), action, resource, call::values);
     }
 
-    /** Starts building a session that is valid only as long as the caller's access key. */
+    /** Starts building a session that stays valid only while the caller's access key does. */
     private IamSession.Builder newSession(Call call) {
         if (call.isAnonymous()) throw unsigned();
         if (call.accessKeyId().isEmpty()) {

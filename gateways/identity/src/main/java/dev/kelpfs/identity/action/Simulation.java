@@ -41,7 +41,7 @@ final class Simulation {
     /**
      * Creates a simulator.
      *
-     * @param kinds see {@link IamApi}
+     * @param kinds maps a policy action to the corresponding identity action
      * @param account the account whose users and roles can be simulated
      */
     Simulation(StoredIdentities identities, Function<String, Optional<ActionKind>> kinds, IamAccount account) {
@@ -156,7 +156,7 @@ final class Simulation {
         };
     }
 
-    /** Evaluates the identity's non-policy actions, such as {@code Read:pictures}. */
+    /** Evaluates the identity's action grants, such as {@code Read:pictures}, as opposed to its policies. */
     private Optional<Reason> byAction(Identity identity, String action, String resource) {
         String path = resource.startsWith(S3_ARN_PREFIX) ? resource.substring(S3_ARN_PREFIX.length()) : "";
         int slash = path.indexOf('/');

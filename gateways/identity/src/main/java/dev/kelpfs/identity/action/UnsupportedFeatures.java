@@ -5,8 +5,8 @@ import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.util.List;
 
 /**
- * Handles the user and role features that AWS has but Kelp does not. Tools list them before deleting a user, so the
- * response is an empty list, which is accurate; an error would stop those tools.
+ * Stubs for AWS user and role features that Kelp does not support. Tools list these resources before deleting a user
+ * and would stop on an error, so the stubs return empty lists.
  */
 final class UnsupportedFeatures {
     private UnsupportedFeatures() {}
@@ -20,7 +20,7 @@ final class UnsupportedFeatures {
         response.texts(element, List.of()).text("IsTruncated", false);
     }
 
-    @SuppressWarnings("DoNotCallSuggester") // A request handler whose only response is an error.
+    @SuppressWarnings("DoNotCallSuggester") // This is an action handler that always responds with an error.
     static void loginProfile(Call call, ResponseDocument response) {
         throw IamError.NO_SUCH_ENTITY.failure(Users.name(call) + " has no login profile; passwords are not supported");
     }

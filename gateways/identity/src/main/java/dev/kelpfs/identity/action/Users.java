@@ -178,10 +178,7 @@ final class Users {
         return groups;
     }
 
-    /**
-     * Deletes a user. As in AWS, this fails while the user has keys, policies or groups, because it may still be in
-     * use.
-     */
+    /** Deletes a user. As in AWS, this fails while the user still has keys, policies or group memberships. */
     void delete(Call call, ResponseDocument response) throws IOException {
         String name = call.form().name(NAME, MAX_NAME_LENGTH);
         requireStored(name);

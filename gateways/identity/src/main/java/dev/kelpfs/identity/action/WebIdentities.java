@@ -111,7 +111,7 @@ final class WebIdentities {
         Map<String, List<String>> keys = new HashMap<>();
         List<String> clientIds = new ArrayList<>(claims.audience());
         clientIds.addAll(claims.texts("azp"));
-        // The AWS prefix, plus the prefixes used by roles written for SeaweedFS.
+        // Expose each claim under the AWS key prefix and under the prefixes used by roles written for SeaweedFS.
         for (String prefix : List.of(claims.provider().name().toLowerCase(Locale.ROOT) + ":", "oidc:", "jwt:")) {
             for (String claim : claims.claims().keySet()) {
                 List<String> texts = claims.texts(claim);
@@ -164,7 +164,8 @@ final class WebIdentities {
                             key -> Optional.ofNullable(keys.get(key))
                                     .or(() -> role.tagValue(key).map(List::of))
                                     .orElseGet(() -> call.values(key)));
-                    // Without client IDs, the token could have been issued to any application, and therefore to anyone.
+                    // If the provider has no client IDs, the token could have been issued to any application, so accept
+                    // only trust statements with a condition on its claims.
                     Policy trust = claims.provider().clients().isEmpty()
                             ? role.trust().onlyWithConditionOn(keys.keySet())
                             : role.trust();

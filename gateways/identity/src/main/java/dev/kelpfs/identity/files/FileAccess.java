@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /**
  * Authorizes file access through gateways that expose the whole file tree. Inside a bucket, an identity's actions and
  * policies apply as they do in S3, as do the Deny statements of the bucket policy; elsewhere only actions not scoped to
- * a bucket apply. Directories that contain keys are restricted to administrators. Thread-safe.
+ * a bucket apply. Directories that contain secrets are restricted to administrators. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Authorization.
  */
@@ -96,8 +96,8 @@ public final class FileAccess {
     }
 
     /**
-     * Returns whether the target belongs to another account and at least one of the two accounts has its own root user.
-     * Such accounts own nothing outside buckets. Cross-account grants in bucket policies apply only to S3.
+     * Returns whether the access is cross-account, which is always denied here because cross-account grants in bucket
+     * policies apply only to S3. An account with its own root user owns nothing outside buckets.
      */
     private boolean isForeign(Caller caller, FileAction action) {
         if (action.bucket().isEmpty()) return caller.identity.account().isSeparate();
@@ -129,7 +129,10 @@ public final class FileAccess {
         });
     }
 
-    /** Condition keys are passed in lower case, so tags are compared case-insensitively. */
+    /**
+     * Returns the values of an object's tag. Tag names are compared case-insensitively, because condition keys are
+     * passed in lowercase.
+     */
     private List<String> tag(EntryPath path, String name) {
         try {
             return files.find(path).map(Entry::getExtendedMap).orElse(Map.of()).entrySet().stream()
@@ -148,7 +151,8 @@ public final class FileAccess {
      * still be checked individually.
      */
     public boolean allowsTree(Caller caller, Use use, EntryPath path) {
-        // Each bucket has its own owner and policy.
+        // Only administrators may operate on a tree that contains buckets, since each bucket has its own owner and
+        // policy.
         boolean hasBuckets = path.equals(files.buckets()) || files.buckets().isBelow(path);
         return allows(caller, use, path)
                 && ((!hasBuckets && SecretDirectories.below(path).isEmpty()) || caller.identity.isAdministrator());

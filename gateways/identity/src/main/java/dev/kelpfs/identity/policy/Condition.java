@@ -51,11 +51,11 @@ record Condition(
 
     /** Specifies which values must match when the request has several for a key. */
     enum Quantifier {
-        /** No qualifier: any value may match; with a negated operator, none may match the policy's values. */
+        /** No set operator: at least one request value must match, or none if the operator is negated. */
         NONE(""),
-        /** {@code ForAnyValue}: at least one must match, so a request without the key never matches. */
+        /** {@code ForAnyValue}: at least one request value must match, so a request without the key never matches. */
         ANY("foranyvalue:"),
-        /** {@code ForAllValues}: all must match, so a request without the key always matches. */
+        /** {@code ForAllValues}: every request value must match, so a request without the key always matches. */
         ALL("forallvalues:");
 
         private final String prefix;

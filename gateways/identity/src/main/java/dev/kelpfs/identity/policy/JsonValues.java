@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Parses values of policy documents, in which a list with one element may be written as a single value. */
+/** Parses the JSON values in policy documents, where a single-element list may be written as a scalar. */
 final class JsonValues {
     private JsonValues() {}
 

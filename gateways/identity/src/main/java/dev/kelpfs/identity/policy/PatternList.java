@@ -55,7 +55,7 @@ final class PatternList {
     boolean contains(String name, PolicyRequest request, boolean unknown) {
         boolean isMatch = false;
         for (int i = 0; i < prefixes.length; i++) {
-            // An exclusion with an unresolved variable is unknown even if its prefix does not match.
+            // Do not skip exclusions by prefix: an unresolved variable in any of them makes the result unknown.
             if (!isExcluded && !name.startsWith(prefixes[i])) continue;
             String pattern = patterns.get(i);
             if (pattern.indexOf('$') < 0) {

@@ -231,13 +231,14 @@ public final class Policy {
      */
     public void requireScopedTo(KnownActions known, String resource) {
         for (Statement statement : statements) {
-            // This would grant access to everyone who is not listed, including anonymous callers.
+            // Allow with NotPrincipal would grant access to everyone who is not listed, including anonymous callers.
             if (statement.allows() && statement.principals().isExcluded()) {
                 throw new IllegalArgumentException("NotPrincipal can only be used with Effect Deny");
             }
             for (String action : statement.actions().patterns()) known.require(action, statement, resource);
             for (String pattern : statement.resources().patterns()) {
-                // A pattern may also match other resources, because the policy is only evaluated for this one.
+                // It is harmless if a wildcard pattern also matches other resources, because the policy is evaluated
+                // only for this resource.
                 boolean isInside = pattern.startsWith(resource + "/")
                         || Wildcards.matches(pattern, resource)
                         || Wildcards.matches(pattern, resource + "/");

@@ -14,7 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 public final class PolicySet {
     public static final PolicySet NONE = new PolicySet(List.of());
 
-    /** Cache size limit. There are fewer real actions, but simulations can pass arbitrary strings. */
+    /**
+     * Maximum number of cached actions. There are fewer real actions than this, but policy simulations can pass
+     * arbitrary strings.
+     */
     private static final int MAX_CACHED_ACTIONS = 1000;
 
     private final List<Policy> policies;

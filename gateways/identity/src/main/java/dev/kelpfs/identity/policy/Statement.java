@@ -54,7 +54,7 @@ record Statement(
     static Optional<Statement> of(Value value, int number, Policy.Kind kind, Consumer<String> unknown) {
         if (!value.hasStructValue()) throw new IllegalArgumentException("a statement must be a JSON object");
         Struct fields = value.getStructValue();
-        // Ignoring a misspelled condition would make the statement apply to everyone.
+        // Track unknown elements: silently ignoring a misspelled Condition would make the statement apply to everyone.
         boolean isKnown = JsonValues.hasOnly(fields, MEMBERS, unknown);
         String effect =
                 fields.getFieldsOrDefault("Effect", Value.getDefaultInstance()).getStringValue();
@@ -140,8 +140,8 @@ record Statement(
     }
 
     /**
-     * Returns whether this statement grants access to callers it does not name. {@code NotPrincipal} grants it to all
-     * but a few.
+     * Returns whether this statement grants public access. An Allow with {@code NotPrincipal} counts as public, since
+     * it covers everyone who is not listed.
      */
     boolean isPublic() {
         return allows

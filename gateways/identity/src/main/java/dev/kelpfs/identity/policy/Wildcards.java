@@ -5,7 +5,7 @@ import java.util.stream.IntStream;
 
 /** Policy wildcards: {@link WildcardPattern}s that can also contain a literal asterisk or question mark. */
 public final class Wildcards {
-    /** Placeholders for a literal asterisk and question mark. These code points do not occur in text. */
+    /** Placeholders for a literal asterisk and question mark. These Unicode noncharacters do not occur in real text. */
     private static final char STAR = '\uFDD0';
 
     private static final char MARK = '\uFDD1';

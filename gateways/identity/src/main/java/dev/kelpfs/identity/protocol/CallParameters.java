@@ -53,7 +53,7 @@ public record CallParameters(Map<String, String> parameters) {
     }
 
     private static String checkedName(String parameter, String value, int maxLength) {
-        // These names are used as file names for the records.
+        // Disallow a leading dot, because these names become the file names of the records.
         boolean isValid = value.length() <= maxLength && NAME.matcher(value).matches() && !value.startsWith(".");
         if (isValid) return value;
         throw IamError.VALIDATION_ERROR.failure(parameter + " must consist of 1 to " + maxLength

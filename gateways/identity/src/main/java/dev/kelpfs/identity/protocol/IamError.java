@@ -21,7 +21,7 @@ public enum IamError {
     NO_SUCH_ENTITY("NoSuchEntity", 404),
     NOT_IMPLEMENTED("NotImplemented", 501),
     PACKED_POLICY_TOO_LARGE("PackedPolicyTooLarge", 400),
-    /** Clients retry on this error. */
+    /** The identity provider could not be reached. Clients retry on this error. */
     PROVIDER_UNREACHABLE("IDPCommunicationError", 400),
     SERVICE_UNAVAILABLE("ServiceUnavailable", 503),
     UNMODIFIABLE_ENTITY("UnmodifiableEntity", 400),
@@ -46,7 +46,7 @@ public enum IamError {
     /**
      * Creates an exception for this error.
      *
-     * @param message the expected value, the actual value and the remedy
+     * @param message a description for the client, ideally with the expected value, the actual value and how to fix it
      */
     public IamException failure(String message) {
         return new IamException(code, status, message);

@@ -27,7 +27,7 @@ public final class IamException extends RuntimeException {
         return status;
     }
 
-    /** Returns the message: the expected value, the actual value and the remedy. */
+    /** Returns the error message sent to the client. */
     public String reason() {
         return String.valueOf(getMessage());
     }

@@ -102,7 +102,7 @@ public final class AuthorizationCodeFlow {
         fields.put("redirect_uri", attempt.redirectUri().toString());
         fields.put("code_verifier", attempt.verifier());
         Login login = requestTokens(client, fields);
-        // Prevents injection of a token from another login.
+        // Check the nonce to prevent injection of a token from another login.
         if (login.claims.texts("nonce").equals(List.of(attempt.nonce()))) return login;
         throw invalid("it was issued for a different login");
     }
@@ -129,7 +129,8 @@ public final class AuthorizationCodeFlow {
             if (!secret.isEmpty()) fields.put("client_secret", secret);
         }
         WebRequests.Response response = WebRequests.send(request.POST(BodyPublishers.ofString(form(fields))));
-        // Provider errors and throttling say nothing about the user, so they must not log anyone out.
+        // Treat server errors and throttling as an outage rather than a rejection, so that they do not log the user
+        // out.
         boolean isUnavailable = response.status() >= 500 || response.status() == TOO_MANY_REQUESTS;
         if (isUnavailable) throw new IOException(site.tokens() + " returned status " + response.status());
         try {

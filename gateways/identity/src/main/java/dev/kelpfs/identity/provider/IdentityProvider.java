@@ -8,9 +8,9 @@ import java.util.Optional;
  * A trusted token issuer. Immutable.
  *
  * @param issuer the issuer URL, exactly as it appears in tokens
- * @param clients the client IDs for which its tokens are accepted; empty to accept any and leave the decision to the
- *     roles
- * @param keys the URL of its public keys; empty to use discovery
+ * @param clients the client IDs for which the issuer's tokens are accepted; empty to accept any and rely on the roles'
+ *     trust policies
+ * @param keys the JWKS URL; empty to use OIDC discovery
  */
 public record IdentityProvider(String issuer, List<String> clients, Optional<URI> keys) {
     public IdentityProvider {

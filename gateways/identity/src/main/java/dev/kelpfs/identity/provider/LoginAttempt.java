@@ -17,8 +17,8 @@ import java.util.HexFormat;
  */
 public record LoginAttempt(String secret, URI redirectUri) {
     /**
-     * Returns the {@code state} value, which proves that this browser started the login rather than being sent here by
-     * another site.
+     * Returns the OAuth {@code state} value, which protects against CSRF by proving that this browser started the
+     * login.
      */
     public String state() {
         return derived("state");

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 
-/** Fetches small documents. */
+/** Fetches small HTTP documents, such as OIDC discovery documents and key sets. */
 @FunctionalInterface
 public interface WebDocuments {
     String get(URI url) throws IOException;

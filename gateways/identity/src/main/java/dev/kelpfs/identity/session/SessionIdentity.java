@@ -45,7 +45,10 @@ public final class SessionIdentity {
                 known.as(federatedPrincipal(known.principal().account(), session, keys, limits(session, all))));
     }
 
-    /** Returns the identity for a web token that lists policies. A deleted policy grants nothing. */
+    /**
+     * Returns the identity of a web identity session without a role, whose token lists the policies to grant. A deleted
+     * policy grants nothing.
+     */
     private static Identity webIdentity(IamSession session, Map<String, List<String>> keys, Identities all) {
         List<Policy> granted = session.getGrantedPolicyNamesList().stream()
                 .flatMap(name -> all.policy(name).stream())

@@ -23,7 +23,8 @@ public record CredentialGenerator(RandomGenerator random) {
 
     String letters(int length) {
         StringBuilder out = new StringBuilder(length);
-        // Call the generator only once, since it takes a lock. The alphabet has 32 characters, so masking is unbiased.
+        // Fetch all random bytes in one call, since the generator takes a lock. The alphabet has 32 characters, so
+        // masking is unbiased.
         for (byte each : bytes(length)) out.append(ID_LETTERS.charAt(each & ID_LETTERS.length() - 1));
         return out.toString();
     }

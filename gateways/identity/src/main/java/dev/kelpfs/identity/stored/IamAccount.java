@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
- * The account whose records a call reads and modifies. Other accounts' records are invisible to it. Immutable.
+ * The account whose records a call reads and modifies. Other accounts' records are not visible to the call. Immutable.
  *
- * @param separate the number of an account with its own root user; empty for the shared account
+ * @param separate the number of an account with its own root user; empty for the default account
  * @param number the account number in ARNs; empty for callers without an account, as in Ceph
  */
 public record IamAccount(String separate, String number) {
     public static final IamAccount COMMON = new IamAccount("", Principal.DEFAULT_ACCOUNT);
     /**
-     * Maximum number of records of each kind in an account with a root user. Such an account may belong to a tenant,
-     * and every gateway keeps all accounts' records in memory.
+     * Maximum number of records of each kind in an account with its own root user. The limit exists because such an
+     * account may belong to a tenant, and every gateway keeps all accounts' records in memory.
      */
     public static final int MAX_RECORDS = 5000;
     /** Record fields that contain the record's own name or the names of other records. */

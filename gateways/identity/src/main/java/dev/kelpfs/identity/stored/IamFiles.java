@@ -45,7 +45,7 @@ public final class IamFiles {
     private final InstantSource clock;
     private final IamAccount account;
 
-    /** Creates an instance for the shared account. */
+    /** Creates an instance for the default account. */
     public IamFiles(FileTree files, InstantSource clock) {
         this(files, clock, IamAccount.COMMON);
     }

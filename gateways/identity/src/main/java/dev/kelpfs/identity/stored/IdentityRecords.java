@@ -85,7 +85,7 @@ record IdentityRecords(FileTree files) {
     }
 
     /**
-     * Stores the initial signing key, unless another gateway already has.
+     * Stores the initial session signing key, unless another gateway has already stored one.
      *
      * @return the keys now stored
      */
@@ -106,8 +106,8 @@ record IdentityRecords(FileTree files) {
     }
 
     /**
-     * Attaches the policies that have no file of their own. Their generated names contain a slash, so they cannot
-     * collide with other policy names.
+     * Adds the legacy and inline policies from {@code policies.json}. Inline policies get generated names that contain
+     * a slash, so they cannot collide with other policy names.
      */
     private static void addInline(S3ApiConfiguration.Builder all, String json) throws IOException {
         Struct.Builder file = Struct.newBuilder();

@@ -28,7 +28,10 @@ public enum InlinePolicies {
 
     /** Size limit for the file, which is reread in full after every change. */
     private static final int MAX_BYTES = 4 << 20;
-    /** Limit for one account with a root user, which leaves space for other accounts. */
+    /**
+     * Size limit for the inline policies of one account with its own root user, so that it cannot use up the shared
+     * file.
+     */
     private static final int MAX_BYTES_PER_ACCOUNT = MAX_BYTES / 8;
 
     private final String member;

@@ -33,7 +33,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class KeyUsageTracker {
     private static final Logger LOG = LoggerFactory.getLogger(KeyUsageTracker.class);
-    /** Kept outside {@code /etc/iam}, where any change makes the gateways reload everything. */
+    /**
+     * Directory for the usage files. It is outside {@code /etc/iam}, where any change makes the gateways reload all
+     * identities.
+     */
     private static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/key-uses");
 
     private static final Duration FLUSH_INTERVAL = Duration.ofMinutes(1);
@@ -56,7 +59,7 @@ public final class KeyUsageTracker {
         this.clock = clock;
     }
 
-    /** Records a use of a key. Nearly free if the key was used recently. */
+    /** Records a use of a key. Costs only a map lookup if the key was used within the last minute. */
     public void recordUse(String accessKeyId) {
         long now = clock.instant().getEpochSecond();
         Long before = uses.get(accessKeyId);
@@ -122,7 +125,7 @@ public final class KeyUsageTracker {
         }
     }
 
-    /** Merges in what this gateway wrote before it restarted. */
+    /** Merges in the usage that this gateway saved before it restarted. */
     @GuardedBy("this")
     private void readOwn(EntryPath path) throws IOException {
         if (hasReadOwn) return;

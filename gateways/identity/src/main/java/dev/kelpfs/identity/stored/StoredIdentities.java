@@ -35,8 +35,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The current identities: the configured ones plus those stored in the filer, which are reloaded when they change. If
- * there are none on first startup, one is created. Thread-safe.
+ * Supplies the current identities: those from the configuration plus those stored in the filer, which are reloaded when
+ * they change. Creates an admin identity on first startup if no identities exist. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
@@ -50,7 +50,7 @@ public final class StoredIdentities implements Supplier<Identities> {
     private static final int MAX_UNKNOWN_KEYS = 10_000;
     private static final long NEGATIVE_CACHE_SECONDS = 2;
     private static final int SIGNING_KEY_BYTES = 32;
-    /** How long gateways that start concurrently may take to agree on the first key. */
+    /** Time allowed for concurrently starting gateways to converge on the same initial access key. */
     private static final Duration CONVERGENCE_WINDOW = Duration.ofMinutes(1);
 
     private final IdentityRecords records;
@@ -64,7 +64,6 @@ public final class StoredIdentities implements Supplier<Identities> {
      * from triggering a lookup on every request.
      */
     private final Map<String, Instant> unknown = new ConcurrentHashMap<>();
-    /** So is {@code announcedUntil}. */
     @GuardedBy("this")
     private Consumer<AccessKey> announcer = _ -> {};
 
@@ -147,8 +146,8 @@ public final class StoredIdentities implements Supplier<Identities> {
     }
 
     /**
-     * Reports the first key now, and again if a different one wins: replicating filers that start at the same time may
-     * each have created one.
+     * Passes the initial access key to the callback, and calls it again if that key is superseded. This can happen when
+     * replicating filers start concurrently and each creates its own key.
      */
     public synchronized void announceFirstKey(Consumer<AccessKey> to) {
         announcer = to;
@@ -209,7 +208,7 @@ public final class StoredIdentities implements Supplier<Identities> {
                                         session.getExpires()))));
     }
 
-    /** Runs a lookup, and on a miss retries it after reloading the identities, unless the same name missed recently. */
+    /** Runs a lookup. On a miss, reloads the identities and retries, unless the name is in the negative cache. */
     public <T> Optional<T> findOrReload(String name, Supplier<Optional<T>> search) {
         long loads = state.loads;
         Optional<T> found = search.get();
@@ -225,7 +224,7 @@ public final class StoredIdentities implements Supplier<Identities> {
         return found;
     }
 
-    /** Returns the session for an already accepted token, or empty if there is none. */
+    /** Returns the session for a previously verified token, or empty if there is none. */
     public Optional<IamSession> session(String token) {
         return token.isEmpty() ? Optional.empty() : SessionToken.read(token, state.signing);
     }
@@ -268,7 +267,7 @@ public final class StoredIdentities implements Supplier<Identities> {
                 .addTags(UserTag.newBuilder().setKey(FIRST_KEY_TAG).setValue("true"))
                 .build();
         files.change(transaction -> {
-            // Another gateway may have created one at the same time.
+            // Another gateway may have created the admin identity concurrently.
             if (transaction.find(RecordKind.USERS, FIRST_NAME).isEmpty()) {
                 transaction.put(
                         RecordKind.USERS,
@@ -295,14 +294,14 @@ public final class StoredIdentities implements Supplier<Identities> {
     }
 
     private void reloadAfter(long loads) {
-        // May block on another thread that is loading them.
+        // May block while another thread is loading the identities.
         MemoryReads.requireBlockingAllowed();
         loadAfter(loads);
     }
 
     /** Loads the identities, unless another thread has started and finished a load in the meantime. */
     private synchronized void loadAfter(long loads) {
-        // A load in progress when the request arrived may have missed the record; the one after it cannot have.
+        // Require two completed loads: the first may have started before the requested record was written.
         if (state.loads > loads + 1) return;
         try {
             load();

@@ -7,13 +7,13 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pool of read blocks shared by all files of a mount. The memory is off-heap, where the kernel can copy from it
- * directly, and is reused, because garbage collection would cost a quarter of the read time. Thread-safe.
+ * A pool of read buffers shared by all files of a mount. The buffers are off-heap so that the kernel can copy from them
+ * directly, and pooled because garbage collection would otherwise account for a quarter of the read time. Thread-safe.
  */
 final class BlockPool {
-    /** Matches the size of the chunks that mounts write, so each block takes one request. */
+    /** Block size. Matches the chunk size that mounts write, so a block can be fetched with a single request. */
     static final int BLOCK_BYTES = 2 << 20;
-    /** Maximum number of idle blocks; any more are returned to the OS. */
+    /** Maximum number of idle blocks to pool; the excess is returned to the OS. */
     private static final int MAX_FREE = 8;
 
     private final int maxBlocks;
@@ -29,7 +29,7 @@ final class BlockPool {
     }
 
     /** Allocates a block with one reference, owned by the caller, or returns null if all blocks are in use. */
-    @SuppressWarnings("MustBeClosedChecker") // The arena outlives this call: its Space owns it.
+    @SuppressWarnings("MustBeClosedChecker") // The arena outlives this call and is owned by the Allocation.
     synchronized @Nullable Block tryAllocate() {
         if (used == maxBlocks) return null;
         Space space = free.poll();

@@ -58,7 +58,8 @@ public final class CacheInvalidator implements AutoCloseable {
         while (!isClosed) {
             try {
                 if (position == 0) position = mount.remote().latestChange();
-                // Overlap on reconnect, because another filer may have received the events slightly later.
+                // Rewind a few seconds on reconnect, because a different filer may have received the events slightly
+                // later.
                 long from = isFirst ? position : position - OVERLAP_NANOS;
                 ChangeStream changes = mount.remote()
                         .follow(mount.nodes().path(mount.nodes().root()).orElseThrow(), from);
@@ -163,18 +164,18 @@ public final class CacheInvalidator implements AutoCloseable {
             if (isInside) move(from, name, directory, newName, inode);
             else mount.nodes().removeFile(from, name, inode);
         } finally {
-            // Nodes that have children are retained.
+            // Release the temporary lookups. Nodes that still have children stay in the table.
             for (Inode node : lookedUp.reversed()) mount.nodes().forget(node.id(), 1);
         }
     }
 
     /**
-     * Applies a rename event. Events can be late or duplicated, so the names may already refer to other files, or to
-     * the same file again.
+     * Applies a rename event. Events can be late or duplicated, so the old and new names may have been reused since,
+     * possibly by the same file.
      */
     private void move(Inode from, String name, Inode to, String newName, long inode) throws IOException {
         if (!mount.nodes().mayMove(from, name, inode)) return;
-        // Block local renames in the meantime.
+        // Block local renames while this event is applied.
         mount.renames().readLock().lock();
         try {
             if (isAt(from, name, inode)) return;
@@ -182,7 +183,7 @@ public final class CacheInvalidator implements AutoCloseable {
                     .find(from, name)
                     .filter(node -> node.attributes().inode() == inode)
                     .isPresent();
-            // If it has no local name, it may have been deleted since.
+            // The file is not known locally under its old name and may have been deleted since the event.
             if (!isLocal && !isAt(to, newName, inode)) return;
             Optional<Inode> other = mount.nodes()
                     .find(to, newName)
@@ -217,7 +218,7 @@ public final class CacheInvalidator implements AutoCloseable {
         if (known.isEmpty())
             known = mount.nodes().findLinked(received.getAttributes().getInode());
         if (known.isEmpty()) {
-            // A listing in progress may contain the old version.
+            // Invalidate the name anyway: a directory listing in progress may contain the old version of the entry.
             parent.ifPresent(there -> mount.freshness().nameChanged(there, received.getName()));
             return;
         }

@@ -9,9 +9,10 @@ final class ChangedChunks {
     private ChangedChunks() {}
 
     /**
-     * Truncates a file, then adds chunks, each overriding all earlier ones.
+     * Truncates a file, then adds chunks; later chunks override earlier ones where they overlap.
      *
-     * @param truncateTo the new length of the existing content; larger than the file to keep all of it
+     * @param truncateTo the length to truncate the existing content to; pass a value larger than the file size to skip
+     *     truncation
      */
     static Entry apply(Entry entry, long truncateTo, List<FileChunk> added) {
         Entry.Builder all = entry.toBuilder().clearChunks();

@@ -9,7 +9,7 @@ import dev.kelpfs.wire.filer.FileChunk;
  * @param isOrdered whether the chunks are sorted and non-overlapping
  */
 record ChunkRangeIndex(Entry file, boolean isOrdered) {
-    /** Up to this many chunks, a binary search is not worthwhile. */
+    /** Chunk count up to which a linear scan is used instead of a binary search. */
     private static final int LINEAR_SCAN_LIMIT = 8;
 
     static ChunkRangeIndex of(Entry file) {

@@ -4,7 +4,7 @@ import dev.kelpfs.mount.kernel.ReadResponse;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
-/** Copies read results into one buffer, so that newer bytes can be overlaid on them. */
+/** Copies read results into a single buffer, so that dirty data can be overlaid on top. */
 final class CopyingReadResponse implements ReadResponse {
     private final ByteBuffer to;
     private int done;
@@ -12,7 +12,7 @@ final class CopyingReadResponse implements ReadResponse {
     /**
      * Creates a response backed by a buffer.
      *
-     * @param to the buffer, filled from index 0
+     * @param target the buffer, filled from index 0
      */
     CopyingReadResponse(ByteBuffer to) {
         this.to = to;

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The non-overlapping written ranges of a file that exist only in memory. Sequential writes extend a segment up to the
- * chunk size. Not thread-safe.
+ * Buffers a file's dirty data in memory as non-overlapping segments. Sequential writes extend a segment up to the chunk
+ * size. Not thread-safe.
  */
 final class DirtySegments {
     private static final int MIN_SEGMENT_BYTES = 4 << 10;
@@ -70,7 +70,8 @@ final class DirtySegments {
             Long next = segments.higherKey(at);
             int gap = (int) Math.min(data.remaining(), next == null ? Long.MAX_VALUE : next - at);
             if (segment == null || segment.end() != at || segment.length == maxSegmentBytes) {
-                // A write this large is likely to continue, so allocate the full size now instead of copying later.
+                // A large write is probably part of a sequential stream, so allocate a full segment up front to avoid
+                // resizing.
                 int initialCapacity = gap >= maxSegmentBytes / 2 ? maxSegmentBytes : Math.max(MIN_SEGMENT_BYTES, gap);
                 segment = new Segment(at, new byte[Math.min(maxSegmentBytes, initialCapacity)], 0);
                 segments.put(at, segment);
@@ -108,9 +109,9 @@ final class DirtySegments {
     /** Returns the segments that overlap a range, in file order. */
     List<Segment> between(long from, long to) {
         if (segments.isEmpty()) return List.of();
-        Long initialCapacity = segments.floorKey(from);
+        Long firstKey = segments.floorKey(from);
         List<Segment> found = new ArrayList<>();
-        for (Segment segment : segments.subMap(initialCapacity == null ? from : initialCapacity, to)
+        for (Segment segment : segments.subMap(firstKey == null ? from : firstKey, to)
                 .values()) {
             if (segment.end() > from) found.add(segment);
         }

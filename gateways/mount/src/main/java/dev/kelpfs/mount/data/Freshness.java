@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Decides how long a filer response may be cached. While the change subscription is active, the TTL is long, because
- * the kernel is notified of every change. A response that may have raced with any change is cached for one second, and
- * not at all if the change affected the same node. Thread-safe.
+ * the kernel is notified of every change. A response that may have raced with a remote change is cached for only one
+ * second, or not at all if the change affected the same node. Thread-safe.
  */
 public final class Freshness {
     private static final long SHORT_NANOS = 1_000_000_000;
@@ -20,7 +20,7 @@ public final class Freshness {
     private final long longNanos;
     private final AtomicLong changes = new AtomicLong();
     private volatile boolean isFollowing;
-    /** Written by a single thread. */
+    /** Incremented each time the change subscription is established. Written by a single thread. */
     private volatile long epoch;
     /** Recent local changes, by node ID. */
     private final RecentChanges<Long> localChanges = new RecentChanges<>(HISTORY_NANOS);
@@ -28,11 +28,14 @@ public final class Freshness {
     private final RecentChanges<Long> remoteChanges = new RecentChanges<>(HISTORY_NANOS);
     private final RecentChanges<Name> names = new RecentChanges<>(HISTORY_NANOS);
 
-    /** A directory entry that was created, deleted or renamed, or whose file is not known locally. */
+    /**
+     * Identifies a directory entry that was created, deleted or renamed, or whose file changed without being cached
+     * locally.
+     */
     private record Name(long directory, String name) {}
 
     /**
-     * A point in time taken before a filer request.
+     * A snapshot taken before a filer request, used to detect changes that race with it.
      *
      * @param changes the number of remote changes seen so far
      * @param nanos the ticker time
@@ -42,21 +45,21 @@ public final class Freshness {
     /**
      * Creates a tracker.
      *
-     * @param longNanos how long responses are cached while the change subscription is active
+     * @param longTtlNanos how long responses are cached while the change subscription is active
      */
     public Freshness(Ticker ticker, long longNanos) {
         this.ticker = ticker;
         this.longNanos = Math.max(SHORT_NANOS, longNanos);
     }
 
-    /** Returns a mark. Call this before sending a request to the filer. */
+    /** Returns a mark for detecting concurrent changes. Call this before sending a request to the filer. */
     public Mark mark() {
         return new Mark(isFollowing ? changes.get() : NOT_FOLLOWED, ticker.nanos());
     }
 
     /**
-     * Returns how long a response may be cached. Call this after updating the node, so that the next change invalidates
-     * it.
+     * Returns how long a response may be cached. Call this after updating the node, so that any later change
+     * invalidates the update.
      */
     public long validNanos(Mark mark) {
         return isCurrent(mark) ? longNanos : SHORT_NANOS;
@@ -78,7 +81,7 @@ public final class Freshness {
                 || isBeyondHistory(mark);
     }
 
-    /** Returns whether, since the mark, a name may have been rebound to another file or its file has changed. */
+    /** Returns whether a directory entry, or the file that it refers to, may have changed since the mark. */
     public boolean isNameChangedSince(Inode directory, String name, Mark mark) {
         return names.isLater(new Name(directory.id(), name), mark.nanos) || isBeyondHistory(mark);
     }
@@ -156,7 +159,9 @@ public final class Freshness {
         isFollowing = now;
     }
 
-    /** Returns a number that changes after every gap in the change subscription, or 0 during a gap. */
+    /**
+     * Returns the subscription epoch, which increases on every reconnect, or 0 while the change subscription is down.
+     */
     public long epoch() {
         return isFollowing ? epoch : 0;
     }

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * @param log the log of nodes that the kernel references
  * @param threads virtual threads for uploads and read-ahead
  * @param chunkBytes the maximum size of a new chunk
- * @param contentReplaced asynchronously invalidates a file's content in the kernel
+ * @param contentReplaced callback that asynchronously invalidates a file's page cache
  */
 public record MountContext(
         ClusterFiles remote,

@@ -48,7 +48,7 @@ public final class OpenInode {
     private final ReentrantLock lock = new ReentrantLock();
     private final ReadAhead reads;
     private final DirtySegments dirty;
-    /** Uploads in write order, all older than {@code dirty}. */
+    /** In-flight uploads in write order. Their data is older than the data in {@code dirty}. */
     private final Deque<SegmentUpload> uploads = new ArrayDeque<>();
     /** Chunks that are uploaded but not yet committed to the filer. */
     private final List<FileChunk> added = new ArrayList<>();
@@ -56,19 +56,19 @@ public final class OpenInode {
     private final Set<VolumeId> unsynced = new HashSet<>();
     /** The entry as stored on the filer. */
     private Entry entry;
-    /** Uncommitted metadata changes; null if there are none and there is no new data either. */
+    /** The uncommitted modification, or null if the file has no uncommitted metadata or data changes. */
     private volatile EntryModification.@Nullable Builder pending;
-    /** {@code entry} plus the chunks in {@code added}; null if it must be recomputed. */
+    /** Cached result of applying the chunks in {@code added} to {@code entry}; null if it must be recomputed. */
     private @Nullable Entry stored;
 
     private final WriteMemory memory;
-    /** Bytes charged to the write memory. Guarded by {@code lock}. */
+    /** Bytes charged against the mount's write buffer limit. Guarded by {@code lock}. */
     private volatile long heldBytes;
 
     private long size;
-    /** The file's chunks, if the filer has removed its last link and left their cleanup to this mount. */
+    /** Chunks of an unlinked file, which this mount must delete after the last close. */
     private List<FileChunk> orphaned = List.of();
-    /** Whether the failure to commit all current changes has been reported to an application. */
+    /** True if a commit failure was reported to an application and the file has not changed since. */
     private boolean isReported;
 
     private boolean isLocked;
@@ -110,12 +110,12 @@ public final class OpenInode {
         heldBytes = now;
     }
 
-    /** Returns the number of bytes buffered only in this process. */
+    /** Returns the number of buffered bytes that have not been uploaded yet. */
     long heldBytes() {
         return heldBytes;
     }
 
-    /** Uploads all buffered data to the volume servers to free memory. It is committed to the filer later. */
+    /** Uploads all buffered data to the volume servers to free memory, without committing it to the filer. */
     void spill() throws IOException {
         locked(() -> {
             upload(dirty.all(), false);
@@ -134,8 +134,8 @@ public final class OpenInode {
     }
 
     /**
-     * Records the file in the node log if another process could take it over, meaning that it is fully committed and
-     * still linked. Called periodically.
+     * Records the file in the node log if a restarted mount process could recover it, that is, if it is fully committed
+     * and still linked. Called periodically.
      */
     void record() throws IOException {
         if (!lock.tryLock()) return;
@@ -161,8 +161,8 @@ public final class OpenInode {
     }
 
     /**
-     * Marks the file as locked. It is then not recovered if this process is killed, so that the application notices the
-     * lost lock.
+     * Marks the file as locked. Locked files are not recovered after a crash, so that the application notices that it
+     * lost the lock.
      */
     public void lock() throws IOException {
         locked(() -> {
@@ -172,7 +172,7 @@ public final class OpenInode {
         });
     }
 
-    /** Returns whether nothing has changed since a commit failure was reported to an application. */
+    /** Returns whether a commit failure was already reported to an application and the file has not changed since. */
     boolean isReported() throws IOException {
         return locked(() -> isReported);
     }
@@ -211,7 +211,7 @@ public final class OpenInode {
                 publish(seen);
                 return 0L;
             }
-            // After concurrent changes, the next access queries the filer.
+            // If another change raced with this one, keep the old entry; the next access refetches it from the filer.
             if (!mount.freshness().isChangedSince(node, mark)) replaceEntry(current, seen);
             return mount.freshness().acceptChange(node, seen, mark);
         });
@@ -282,7 +282,7 @@ public final class OpenInode {
     /**
      * Buffers a write.
      *
-     * @param appends whether to write at the end of the file, as determined at commit time
+     * @param appends whether to append; the final offset is then determined at commit time
      */
     public void write(long offset, ByteBuffer data, boolean appends, boolean losesPrivileges) throws IOException {
         int count = data.remaining();
@@ -318,7 +318,7 @@ public final class OpenInode {
     }
 
     /**
-     * Has the filer move a small file's inline content into a chunk, because inline content cannot be partially
+     * Asks the filer to move a small file's inline content into a chunk, because inline content cannot be partially
      * modified.
      */
     private void moveInlineContentToChunk() throws IOException {
@@ -347,7 +347,7 @@ public final class OpenInode {
         if (unprivileged != mode) change.setFileMode(FileModes.toEntry(unprivileged));
     }
 
-    /** Publishes the local state in the attributes that the kernel sees. */
+    /** Applies the uncommitted changes to the attributes that the kernel sees. */
     private void publish() {
         publish(node.attributes());
     }
@@ -410,7 +410,7 @@ public final class OpenInode {
             mount.renames().readLock().lock();
             try {
                 Optional<String> path = mount.nodes().path(node);
-                // An unlinked file exists only while it is open.
+                // Nothing to commit: an unlinked file is discarded on the last close.
                 if (path.isEmpty()) return false;
                 isReported = true;
                 commit(path.get(), durable);
@@ -449,7 +449,7 @@ public final class OpenInode {
         int ours = change.getChunksCount() + change.getPiecesCount();
         boolean isAsWritten = seen.size() == size && isWithin(current.getChunksList(), ours, entry.getChunksList());
         node.setContentStamp(isAsWritten ? ContentStamp.of(current) : 0);
-        // Another client has also written, and local readers may have cached content without those writes.
+        // Another client wrote to the file concurrently, so the page cache may be missing those writes.
         if (!isAsWritten) mount.contentReplaced().accept(node);
         mount.freshness().acceptChange(node, seen, mark);
         entry = current;
@@ -461,7 +461,8 @@ public final class OpenInode {
     }
 
     /**
-     * Returns whether all chunks except the newly added ones already existed. If not, another client has also written.
+     * Returns whether the file contains only previously known chunks and those just added. Any other chunk indicates a
+     * concurrent write by another client.
      */
     private static boolean isWithin(List<FileChunk> now, int added, List<FileChunk> before) {
         int at = 0;
@@ -479,7 +480,7 @@ public final class OpenInode {
     }
 
     /**
-     * Returns the uncommitted changes as one modification that includes all data.
+     * Returns the uncommitted changes as a single modification, with buffered data inlined.
      *
      * @param path the file's path
      */
@@ -522,22 +523,25 @@ public final class OpenInode {
         });
     }
 
-    /** Passes this instance's filer state to another instance for the same file. */
+    /** Refreshes another open instance of the same file with this instance's entry. */
     void passTo(OpenInode other) throws IOException {
         Freshness.Mark mark = mount.freshness().mark();
         Entry known = locked(() -> entry);
         other.refresh(known, mount.attributes().of(known), mark);
     }
 
-    /** Takes ownership of the chunks of an unlinked file, which the filer leaves to this mount until the last close. */
+    /**
+     * Takes ownership of an unlinked file's chunks. The filer does not delete them; this mount does so after the last
+     * close.
+     */
     void orphan(List<FileChunk> chunks) throws IOException {
         locked(() -> orphaned = chunks);
     }
 
     /**
-     * Called after the last close.
+     * Releases the file's resources after the last close.
      *
-     * @return chunks that no entry references; each is returned only once
+     * @return the unreferenced chunks to delete; repeated calls do not return them again
      */
     List<FileChunk> close() throws IOException {
         reads.clear();

@@ -37,17 +37,14 @@ public final class OpenInodes {
         final OpenInode file;
         final Inode node;
         int openCount;
-        /**
-         * Whether the cluster failed to accept the file's changes, which keeps it in the table even after the last
-         * close.
-         */
+        /** True if a commit failed. The file then stays in the table even after the last close. */
         boolean hasFailedCommit;
         /**
          * Whether the file was opened under a previous mount process. Its open count is then unknown, so
          * {@code openCount} is unreliable.
          */
         boolean isAdopted;
-        /** Whether an application has closed the file since then. */
+        /** True once an application has closed the file at least once under this mount process. */
         boolean isClosed;
 
         Opened(OpenInode file, Inode node) {
@@ -59,7 +56,7 @@ public final class OpenInodes {
     /**
      * Creates the table.
      *
-     * @param unstored saves changes that the cluster does not accept
+     * @param spool the spool for changes that the cluster does not accept
      * @param writeBytes the size of the write buffer; writers block when it is full
      */
     public OpenInodes(MountContext mount, WriteSpool unstored, long writeBytes) {
@@ -85,8 +82,8 @@ public final class OpenInodes {
     }
 
     /**
-     * Increments the open count of a file previously found open. Returns empty if it has since been closed for the last
-     * time, in which case it is fully committed.
+     * Increments the open count of a file returned by {@link #find}. Returns empty if the last close happened in the
+     * meantime, in which case the file is fully committed.
      */
     public Optional<OpenInode> reopen(Inode node, OpenInode file) {
         synchronized (files) {
@@ -97,7 +94,10 @@ public final class OpenInodes {
         }
     }
 
-    /** Takes over a file that was opened under a previous mount process. It stays open until {@link #forgotten}. */
+    /**
+     * Takes over a file that was opened under a previous mount process. The file stays open until {@link #forgotten} is
+     * called.
+     */
     public void adopt(Inode node, Entry entry) {
         open(node, entry);
         synchronized (files) {
@@ -106,8 +106,8 @@ public final class OpenInodes {
     }
 
     /**
-     * Called when the kernel forgets lookups of a node. The kernel drops a file only after the last close, which is the
-     * only way to detect that for an adopted file. Never blocks.
+     * Handles a FORGET for a node. The open count of an adopted file is unknown, so this is the only signal that the
+     * file is no longer open. Never blocks.
      */
     public void forgotten(long node) {
         Opened opened;
@@ -119,10 +119,10 @@ public final class OpenInodes {
     }
 
     /**
-     * Called after a file was modified by path. The change is normally committed on close, or immediately if there may
-     * be no further close.
+     * Called after a file was modified by path. The change is normally committed on close; if the file may already be
+     * closed, it is committed immediately.
      *
-     * @param file the instance found before the change
+     * @param file the open file, as looked up before the change
      */
     public void onChangedByPath(Inode node, OpenInode file) throws IOException {
         synchronized (files) {
@@ -137,13 +137,13 @@ public final class OpenInodes {
     }
 
     /**
-     * Called when a file's last link was removed and the filer has left its data to this mount until the last close.
+     * Called when an open file's last link is removed. This mount then owns the file's data until the last close.
      *
-     * @param file the instance found before the removal
-     * @param last the entry as the filer deleted it
+     * @param file the open file, as looked up before the removal
+     * @param last the deleted entry
      */
     public void orphaned(Inode node, OpenInode file, Entry last) throws IOException {
-        // It may have been closed and reopened since.
+        // The file may have been closed and reopened in the meantime.
         OpenInode current = find(node).orElse(file);
         current.orphan(last.getChunksList());
         if (find(node).isEmpty()) dropData(node, current);
@@ -155,7 +155,7 @@ public final class OpenInodes {
         return isClosed && !opened.hasFailedCommit;
     }
 
-    /** Records in the node log the files that another process could take over. */
+    /** Records in the node log all open files that a restarted mount process could recover. */
     public void record() throws IOException {
         List<Opened> all;
         synchronized (files) {
@@ -173,8 +173,8 @@ public final class OpenInodes {
     }
 
     /**
-     * Rejects new writers while another file's content is still waiting for the cluster. Many applications ignore
-     * errors from close, but all of them see this one.
+     * Rejects opens for writing while any file has a failed commit pending. Many applications ignore errors from close,
+     * but none ignore errors from open.
      */
     public void requireStorable() throws IOException {
         if (unstored.hasLeftovers()) {
@@ -231,7 +231,9 @@ public final class OpenInodes {
         store(opened);
     }
 
-    /** Handles the release of a file. Commits any remaining changes, since mapped memory can be written after close. */
+    /**
+     * Handles a RELEASE request. Commits any remaining changes, since a memory-mapped file can be written after close.
+     */
     public void release(Inode node) throws IOException {
         Opened opened = opened(node);
         try {
@@ -248,8 +250,8 @@ public final class OpenInodes {
     }
 
     /**
-     * Removes a file from the table, unless it is still open or has uncommitted changes. Blocks only on threads where
-     * that is allowed.
+     * Removes a file from the table, unless it is still open or has uncommitted changes. Runs asynchronously if the
+     * current thread must not block.
      */
     private void evict(Opened opened) {
         if (MustWaitException.mayWait()) storeAndForget(opened);
@@ -261,7 +263,7 @@ public final class OpenInodes {
         while (true) {
             synchronized (files) {
                 if (!isUnused(opened) || files.get(opened.node.id()) != opened) return;
-                // It may have been modified by path since the last close.
+                // The file may have been modified by path since the last close.
                 if (isStored || !opened.file.hasChanges()) {
                     files.remove(opened.node.id());
                     break;

@@ -27,7 +27,7 @@ final class ReadAhead {
     private final StoredBytes remote;
     private final Executor threads;
     private final BlockPool memory;
-    /** Cached blocks by index. Each is retained until it is removed. */
+    /** Cached blocks by index. The map holds one reference to each block. */
     private final Map<Long, Block> blocks = new HashMap<>();
 
     private @Nullable ChunkRangeIndex source;
@@ -90,7 +90,10 @@ final class ReadAhead {
         return known != null && known.file() == stored ? known : ChunkRangeIndex.of(stored);
     }
 
-    /** Returns the block that contains an offset, which the caller must release, or null to read without a block. */
+    /**
+     * Returns the block that contains an offset, or null if the read should bypass the block cache. The caller must
+     * release the block.
+     */
     private synchronized @Nullable Block block(ChunkRangeIndex content, long size, long at, long end) {
         if (source != content) {
             clear();
@@ -102,8 +105,8 @@ final class ReadAhead {
         if (!isSequential) return null;
         Block block = start(content, size, index);
         if (block != null) block.retain();
-        // Often only the first bytes of a large file are needed. The kernel has several requests in flight, which
-        // arrive in any order.
+        // Grow the window gradually, since many readers need only the start of a file. Treat nearby blocks as
+        // sequential, since kernel requests can arrive out of order.
         boolean isNear = Math.abs(index - current) <= NEAR_BLOCKS;
         if (!isNear) ahead = 1;
         else if (index > current) ahead = Math.min(MAX_AHEAD, ahead * 2);

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Remembers for a few seconds when each key last changed. Thread-safe.
+ * Tracks each key's last change time for a short retention period. Thread-safe.
  *
  * @param <K> the key type
  */

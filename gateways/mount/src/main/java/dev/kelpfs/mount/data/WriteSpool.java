@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * one spool file per changed file:
  *
  * <pre>
- * 0 fingerprint of the base content, i64 big-endian | 8 the change, an EntryModification with all data in its pieces
+ * 0 fingerprint of the base content, i64 big-endian | 8 the change, an EntryModification with all data inlined
  * </pre>
  * Thread-safe.
  */
@@ -162,7 +162,7 @@ public final class WriteSpool {
                 path);
     }
 
-    /** Uploads the pieces as chunks if they are too large to send inline with the change. */
+    /** Uploads a change's inline data as chunks if it exceeds the inline size limit. */
     private static EntryModification.Builder withChunks(EntryModification change, String path, MountContext mount)
             throws IOException {
         EntryModification.Builder stored = change.toBuilder().setPath(path);

@@ -1,5 +1,6 @@
 /**
- * The content of open files: uncommitted writes and read-ahead data. Start at {@link dev.kelpfs.mount.data.OpenInodes}.
+ * Buffering of open files' content: uncommitted writes and read-ahead data. Start at
+ * {@link dev.kelpfs.mount.data.OpenInodes}.
  */
 @NullMarked
 package dev.kelpfs.mount.data;

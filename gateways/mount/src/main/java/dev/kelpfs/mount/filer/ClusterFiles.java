@@ -71,15 +71,15 @@ public final class ClusterFiles {
         return filer.list(directory, after, "", limit);
     }
 
-    /** A request whose response carries the reason for a rejection. */
+    /** A filer request that reports rejections in its response rather than by throwing. */
     @FunctionalInterface
     private interface Request {
         EntryOutcome send() throws FilerException;
     }
 
     /**
-     * Sends a request. Any failure without an outcome is treated as a server error, even if its message says that
-     * something was not found.
+     * Sends a request. Exceptions are always treated as I/O errors, even if their message suggests a missing entry,
+     * because rejections are reported in the response.
      */
     private static EntryOutcome execute(Request request) throws IOException {
         try {
@@ -97,10 +97,7 @@ public final class ClusterFiles {
      */
     public record Created(Entry entry, boolean isNew) {}
 
-    /**
-     * Creates an entry if the name is free, atomically across all clients of the filer. The parent directory must
-     * exist.
-     */
+    /** Atomically creates an entry if it does not exist yet. The parent directory must exist. */
     public Created create(String path, Entry entry) throws IOException {
         MustWaitException.check();
         int slash = path.lastIndexOf('/');
@@ -196,10 +193,10 @@ public final class ClusterFiles {
     }
 
     /**
-     * Has the filer delete chunks that no entry references. The filer knows whether another filer has relinked the file
-     * in the meantime.
+     * Asks the filer to delete unreferenced chunks. The deletion goes through the filer, which can detect that another
+     * filer has relinked the file in the meantime.
      *
-     * @param path an unused path, which is never visible to other clients
+     * @param path an unused temporary path, which is never visible to other clients
      */
     public void dropData(String path, List<FileChunk> chunks) throws IOException {
         if (chunks.isEmpty()) return;
@@ -211,9 +208,9 @@ public final class ClusterFiles {
     }
 
     /**
-     * Exchanges two files.
+     * Atomically swaps two files.
      *
-     * @param nowNanos the new change time of both
+     * @param nowNanos the new ctime of both files
      */
     public void exchange(String one, String other, long nowNanos) throws IOException {
         change(List.of(one, other), transaction -> {
@@ -266,7 +263,10 @@ public final class ClusterFiles {
         return filer.conditionally().transact(paths, List.of(signature), step);
     }
 
-    /** Returns whether placement is left to the filer's rules, so that the filer can store small pieces itself. */
+    /**
+     * Returns whether the mount uses the filer's placement rules, in which case small writes can be sent inline to the
+     * filer.
+     */
     public boolean followsRules() {
         return placement.equals(Placement.DEFAULT);
     }
@@ -296,10 +296,7 @@ public final class ClusterFiles {
         }
     }
 
-    /**
-     * Returns the entry with its content in the cluster, fetching the content first if it exists only in remote
-     * storage.
-     */
+    /** Returns the entry, first caching its content in the cluster if it exists only in remote storage. */
     public Entry withContent(String path, Entry entry) throws IOException {
         MustWaitException.check();
         return filer.withContent(path, entry);
@@ -311,7 +308,7 @@ public final class ClusterFiles {
         filer.data().sync(path, volumes);
     }
 
-    /** Returns the time, by the filer's clock, up to which all changes are visible. */
+    /** Returns the filer timestamp up to which all changes are visible. */
     public long latestChange() throws IOException {
         return filer.latestChangeNanos();
     }

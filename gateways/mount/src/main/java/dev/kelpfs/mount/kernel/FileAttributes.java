@@ -10,7 +10,7 @@ package dev.kelpfs.mount.kernel;
  * @param blocks the stored data in 512-byte units
  * @param device the device number of a device file, in the kernel's encoding
  * @param accessedNs the access time; all times are in nanoseconds since the epoch
- * @param isPlain whether the file is known to have no extended attributes
+ * @param hasNoXattrs whether the file is known to have no extended attributes
  */
 public record FileAttributes(
         long inode,

@@ -28,7 +28,7 @@ public final class FuseResponse implements ReadResponse {
     private final ByteBuffer message;
     private final @Nullable ResponseBuffers memory;
     private int end = HEADER_BYTES;
-    /** External parts that form the tail of the body, in order. */
+    /** Zero-copy buffers that are sent after the message, in order. */
     private List<Part> parts = List.of();
 
     private record Part(MemorySegment bytes, Runnable release) {}
@@ -58,7 +58,7 @@ public final class FuseResponse implements ReadResponse {
         release();
     }
 
-    /** Releases the external parts. Called after sending, whether or not that succeeded. */
+    /** Releases the zero-copy buffers. Called after sending, whether or not the send succeeded. */
     void release() {
         parts.forEach(part -> part.release.run());
         parts = List.of();
@@ -223,7 +223,7 @@ public final class FuseResponse implements ReadResponse {
         return end;
     }
 
-    /** Returns the external parts to send after the message. */
+    /** Returns the zero-copy buffers to send after the message. */
     List<MemorySegment> parts() {
         return parts.isEmpty() ? List.of() : parts.stream().map(Part::bytes).toList();
     }

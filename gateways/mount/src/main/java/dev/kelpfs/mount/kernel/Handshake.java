@@ -17,13 +17,13 @@ final class Handshake {
     private static final int PARALLEL_DIRECTORIES = 1 << 18;
     private static final int MAX_PAGES = 1 << 22;
     private static final int CACHES_SYMLINKS = 1 << 23;
-    /** The kernel drops cached content only on explicit invalidation or when a file is reopened. */
+    /** Capability flag: the kernel drops cached content only on explicit invalidation or when a file is reopened. */
     private static final int EXPLICIT_INVALIDATION = 1 << 25;
 
     private static final int KILLS_PRIVILEGES = 1 << 28;
     /**
-     * The features to request. Atomic truncate-on-open is omitted: the kernel would reject opening a running executable
-     * only after it had been truncated, which would kill the process.
+     * The capabilities to request. Atomic truncate-on-open is omitted because it would truncate a running executable
+     * before the kernel rejects the open, crashing that process.
      */
     private static final int REQUESTED_FLAGS = ASYNC_READ
             | POSIX_LOCKS
@@ -44,7 +44,7 @@ final class Handshake {
     private static final int UNUSED_WORDS = 8;
 
     private static final int INIT_EXT = 1 << 30;
-    /** The kernel can resend unanswered requests. Bit 7 of the extended flags. */
+    /** Capability flag (bit 7 of the extended flags): the kernel can resend pending requests. */
     private static final int HAS_RESEND = 1 << 7;
 
     private Handshake() {}

@@ -20,9 +20,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mounted directory and the threads that serve it. A few receiver threads read requests and handle those that need no
- * server; everything else runs on one virtual thread per outstanding request. Every request gets a response, whatever
- * its handler does, because otherwise the calling process could not even be killed.
+ * A FUSE connection and the threads that serve it. A few receiver threads read requests and handle the non-blocking
+ * ones inline; each blocking request runs on its own virtual thread. Every request gets a response even if its handler
+ * fails, because the calling process would otherwise hang and be unkillable.
  */
 public final class KernelConnection implements KernelCache, AutoCloseable {
     /** Maximum payload of a request or response; the kernel never sends more. */
@@ -44,9 +44,9 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     private final ExecutorService workers = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("mount-", 0).factory());
     /**
-     * Sends invalidations, which the kernel blocks while a request on the same directory or page is outstanding. This
-     * needs a platform thread: virtual threads share one carrier per CPU, and if all carriers blocked in system calls,
-     * that request would never complete.
+     * Executor for invalidations, which block in the kernel while a request on the same directory or page is
+     * outstanding. Uses a platform thread to avoid a deadlock: on virtual threads, invalidations could pin every
+     * carrier thread and starve that request.
      */
     private final ThreadPoolExecutor notifier = new ThreadPoolExecutor(
             1,
@@ -107,7 +107,7 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
         connection.canResume = true;
         connection.notify(INVALIDATE_ALL_ENTRIES, body -> {});
         connection.notify(RESEND, body -> {});
-        // Start only now; requests received before the resend notification would be delivered twice.
+        // Start the receivers last; requests read before the resend notification would be delivered twice.
         connection.startReceivers();
         return connection;
     }
@@ -180,8 +180,8 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     }
 
     /**
-     * Handles a request that the kernel can interrupt. Only lock waits can take long enough to need this; all other
-     * requests finish on their own.
+     * Handles a request that the kernel can interrupt. Only lock waits need this, since all other requests complete in
+     * bounded time.
      */
     private void respondInterruptibly(FuseRequest request) {
         lockWaiters.put(request.unique(), Thread.currentThread());
@@ -206,7 +206,7 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
     /**
      * Handles a request and sends the response.
      *
-     * @return false if the request would block and this thread must not
+     * @return false if the request would block and must be rerun on a worker thread
      */
     private boolean respond(FuseRequest request) {
         Buffer out = memory.acquire(maxResponseBytes(request));
@@ -233,7 +233,7 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
 
     private static int maxResponseBytes(FuseRequest request) {
         return switch (request.operation()) {
-            // Read data is sent from separate buffers.
+            // READ is not listed because its data is sent from separate buffers.
             case Operation.READDIR, Operation.READDIRPLUS -> FuseResponse.HEADER_BYTES + request.intAt(16);
             case Operation.GETXATTR, Operation.LISTXATTR -> FuseResponse.HEADER_BYTES + request.intAt(0);
             default -> 0;

@@ -21,7 +21,7 @@ public final class MustWaitException extends RuntimeException {
         if (!mayWait()) throw INSTANCE;
     }
 
-    /** Returns whether this thread may block. Only receiver threads, which are platform threads, may not. */
+    /** Returns whether this thread may block. True for all threads except the receivers, which are platform threads. */
     public static boolean mayWait() {
         return Thread.currentThread().isVirtual();
     }

@@ -3,7 +3,7 @@ package dev.kelpfs.mount.kernel;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 
-/** Receives the data for a read, one part after another. Not thread-safe. */
+/** Collects the data for a read response as a sequence of parts. Not thread-safe. */
 public interface ReadResponse {
     /**
      * Reserves space for the next bytes, which the caller must fill before the response is sent. The initial content is

@@ -9,10 +9,14 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A pool of response buffers, some of which are retained for reuse. One buffer is in use per concurrent kernel request.
+ * A pool of response buffers that retains a limited number of large buffers for reuse. Each in-flight kernel request
+ * uses one buffer.
  */
 final class ResponseBuffers {
-    /** Maximum number of external parts in a response: the blocks that a maximum-size read touches, plus one. */
+    /**
+     * Maximum number of zero-copy buffers in a response: the number of blocks that a maximum-size read can span, plus
+     * one.
+     */
     static final int MAX_PARTS = 4;
 
     private static final int SMALL_BYTES = 8 << 10;

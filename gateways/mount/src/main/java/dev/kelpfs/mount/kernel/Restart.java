@@ -9,8 +9,8 @@ import java.util.stream.Stream;
  *
  * @param command this process's command line, which is run again
  * @param environment this process's environment
- * @param isRestarted whether this process is itself such a restart
- * @param hasConnection whether it inherited the open kernel connection; if not, the directory is remounted
+ * @param isRestarted whether this process was started by the watchdog
+ * @param hasConnection whether this process inherited the open kernel connection; if not, the directory is remounted
  */
 public record Restart(
         List<String> command, Map<String, String> environment, boolean isRestarted, boolean hasConnection) {
@@ -28,7 +28,7 @@ public record Restart(
         return new Restart(List.copyOf(command), Map.copyOf(environment), !state.isEmpty(), state.equals(OPEN));
     }
 
-    /** Returns the environment for the next process. */
+    /** Returns the environment for the restarted process. */
     List<String> next(boolean hasConnection) {
         return Stream.concat(
                         environment.entrySet().stream()

@@ -8,8 +8,8 @@ import java.util.OptionalLong;
  * The attribute changes in a SETATTR request; empty values are left unchanged.
  *
  * <pre>
- * 0 which u32 | 8 handle u64 | 16 size u64 | 32 atime u64 | 40 mtime u64 | 48 ctime u64 | 56 their nanoseconds, 3 u32
- * | 68 mode u32 | 76 uid u32 | 80 gid u32
+ * 0 valid mask u32 | 8 handle u64 | 16 size u64 | 32 atime u64 | 40 mtime u64 | 48 ctime u64
+ * | 56 atime, mtime and ctime nanoseconds, 3 u32 | 68 mode u32 | 76 uid u32 | 80 gid u32
  * </pre>
  *
  * <p>See {@code struct fuse_setattr_in}.

@@ -10,12 +10,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A shell process that waits for this process to exit. If the directory is still mounted at that point, the shell execs
- * the same command again to take over the mount. It holds the kernel connection open in between, so that applications
- * block instead of failing.
+ * A shell process that restarts the mount process if it exits while the directory is still mounted. The shell keeps the
+ * kernel connection open during the restart, so that applications block instead of failing.
  */
 final class Watchdog implements AutoCloseable {
-    /** File descriptor on which the next process inherits the connection. */
+    /** File descriptor on which the restarted process inherits the FUSE connection. */
     static final int CONNECTION = 3;
     /**
      * A restarted process that exits sooner than this is assumed to be in a crash loop, and the directory is unmounted.

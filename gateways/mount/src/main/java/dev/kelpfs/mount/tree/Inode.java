@@ -5,12 +5,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file or directory known to the kernel. There can be millions, so each takes only 56 bytes, plus about as much for
- * its name and attributes. Thread-safe; names are guarded by the {@link InodeTable}.
+ * A file or directory known to the kernel. There can be millions of instances, so the layout is compact: 56 bytes, plus
+ * roughly the same again for the name and attributes. Thread-safe; names are guarded by the {@link InodeTable}.
  */
 public final class Inode extends Link {
     public static final long ROOT = 1;
-    /** Expiry is stored in units of about 1/8 second, so that years fit in 32 bits. */
+    /**
+     * Expiry times are stored in units of 2^27 ns (about 1/8 second), so that a range of several years fits in 32 bits.
+     */
     private static final int VALIDITY_SHIFT = 27;
 
     final long id;
@@ -60,14 +62,17 @@ public final class Inode extends Link {
     }
 
     /**
-     * Keeps the existing array if the content is equal. Replacing it would leave garbage in the old generation, which
-     * is rarely collected.
+     * Replaces the packed array only if its content changed, to avoid creating garbage in the rarely collected old
+     * generation.
      */
     private void replace(byte[] changed) {
         if (!Arrays.equals(changed, packed)) packed = changed;
     }
 
-    /** Returns whether all entries of this directory are cached, in which case no other name exists. */
+    /**
+     * Returns whether all entries of this directory are cached, so that a cache miss means that the name does not
+     * exist.
+     */
     public boolean isComplete() {
         return isComplete;
     }
@@ -80,7 +85,7 @@ public final class Inode extends Link {
         return validUntil - (int) (nanos >> VALIDITY_SHIFT) > 0;
     }
 
-    /** Sets the time after which the next access queries the filer. */
+    /** Sets the expiry time of the cached attributes. */
     public void expire(long nanos) {
         validUntil = (int) (nanos >> VALIDITY_SHIFT);
     }

@@ -31,11 +31,11 @@ public final class InodeTable {
     private final Map<Long, Inode> linked = new HashMap<>();
     /** The additional links of hard-linked files. */
     private final Map<Inode, List<Link.Extra>> extraLinks = new HashMap<>();
-    /** Files whose name turned out to refer to a different file, by inode number. */
+    /** Files whose name has been deleted or now refers to a different file, by inode number. */
     private final Map<Long, Inode> displaced = new HashMap<>();
 
     private long lastId;
-    /** Directories added, moved or dropped since they were last recorded. */
+    /** Directories that were added, moved or dropped and have not been written to the node log yet. */
     private final Set<Inode> unrecorded = new HashSet<>();
 
     private int count;
@@ -92,14 +92,16 @@ public final class InodeTable {
         return Optional.of(node);
     }
 
-    /** Returns the record needed to find a node again, or empty if its first link is gone. */
+    /** Returns the node log record for a node, or empty if its primary link has been removed. */
     public synchronized Optional<KnownNode> known(Inode node) {
         return node.parent == null
                 ? Optional.empty()
                 : Optional.of(new KnownNode(node.id, node.parent.id, node.name(), node.attributes()));
     }
 
-    /** Returns the directories added, moved or dropped since the last call. Dropped ones have no parent. */
+    /**
+     * Returns the directories added, moved or dropped since the last call. Dropped directories have a parent ID of 0.
+     */
     public synchronized List<KnownNode> takeUnrecorded() {
         List<KnownNode> taken = new ArrayList<>(unrecorded.size());
         for (Inode node : unrecorded) {
@@ -133,14 +135,14 @@ public final class InodeTable {
         return Optional.of(node);
     }
 
-    /** Returns a hard-linked file by inode number, whichever of its names the kernel knows. */
+    /** Returns a hard-linked file by inode number, regardless of which link the kernel looked up. */
     public synchronized Optional<Inode> findLinked(long inode) {
         return Optional.ofNullable(linked.get(inode));
     }
 
     /**
-     * Returns the node for a name that is being sent to the kernel, and increments its lookup count. Displaces any
-     * other file that had the name.
+     * Returns the node for a name that is being sent to the kernel, and increments its lookup count. If the name was
+     * mapped to a different file, that mapping is replaced.
      */
     public synchronized Inode lookup(Inode directory, String name, FileAttributes seen) {
         Inode node = place(directory, name, seen);
@@ -195,7 +197,8 @@ public final class InodeTable {
     }
 
     /**
-     * Like {@link #remove}, but for a remote change, where a late event must not unlink a different file.
+     * Like {@link #remove}, but for a remote delete. Checks the inode number so that a late event cannot unlink a
+     * different file.
      *
      * @param inode the inode number of the deleted file
      */
@@ -203,7 +206,7 @@ public final class InodeTable {
         if (has(directory, name, inode)) displace(requireNonNull(link(directory, name)));
     }
 
-    /** Returns whether a file has been displaced by another one and is still in use. */
+    /** Returns whether a file has lost its name but is still in use. */
     public synchronized boolean isDisplaced(long inode) {
         return displaced.containsKey(inode);
     }
@@ -218,8 +221,8 @@ public final class InodeTable {
         Link found = has(to, newName, inode) ? link(to, newName) : null;
         Inode displacedNode = displaced.remove(inode);
         if (has(from, name, inode)) {
-            // The kernel already looked up the new name and got a second node. That node keeps its path but can no
-            // longer be found by it.
+            // The kernel already looked up the new name and got a duplicate node. Remove the duplicate from the name
+            // index, but keep its path.
             if (found != null
                     && found.node() != requireNonNull(link(from, name)).node()) detachFromName(found);
             move(from, name, to, newName);
@@ -232,7 +235,10 @@ public final class InodeTable {
         }
     }
 
-    /** Unlinks a file but remembers it, in case another client renamed it and the event is still to come. */
+    /**
+     * Unlinks a file but keeps it indexed by inode number, in case another client renamed it and the rename event has
+     * not arrived yet.
+     */
     private void displace(Link link) {
         if (link instanceof Inode node && !node.attributes().isDirectory())
             displaced.put(node.attributes().inode(), node);
@@ -286,7 +292,7 @@ public final class InodeTable {
         node.lookups++;
     }
 
-    /** Returns whether the kernel has forgotten all lookups of a node that was pinned once. */
+    /** Returns whether the pin is the only remaining reference to a pinned node. */
     public synchronized boolean isOnlyPinned(Inode node) {
         return node.lookups <= 1;
     }

@@ -4,7 +4,7 @@ import dev.kelpfs.mount.kernel.FileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The information that a successor process needs about a node the kernel references.
+ * A node log record, which lets a restarted mount process restore a node that the kernel still references.
  *
  * @param parent the parent directory's ID; 0 if the node was dropped
  * @param attributes only the inode number, mode and owner are significant

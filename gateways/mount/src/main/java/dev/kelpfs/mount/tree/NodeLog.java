@@ -29,7 +29,10 @@ import java.util.Map;
 public final class NodeLog implements AutoCloseable {
     private static final int HEADER_BYTES = 40;
     private static final int MAX_NAME_BYTES = 1 << 10;
-    /** Size at which the log is reset. If the process is then killed, the discarded nodes are looked up by path. */
+    /**
+     * Size at which the log is truncated. After a crash, nodes whose records were discarded are looked up again by
+     * path.
+     */
     private static final long MAX_BYTES = 256 << 20;
 
     private final DiskFile file;

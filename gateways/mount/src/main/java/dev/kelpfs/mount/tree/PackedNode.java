@@ -7,12 +7,12 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /**
- * Packs a node's name and attributes into one array, since objects would take twice the memory. The first byte is the
- * offset of the name, which extends to the end. The attributes come before it, mostly as little-endian base-128
- * varints:
+ * Packs a node's name and attributes into one byte array, which takes half the memory of separate objects. The first
+ * byte is the offset of the name, which extends to the end of the array. The attributes precede the name, mostly as
+ * little-endian base-128 varints:
  *
  * <pre>
- * 1 inode u64 | 9 mtime i64 | mode and plain flag | links | uid | gid | size
+ * 1 inode u64 | 9 mtime i64 | mode and no-xattrs flag | links | uid | gid | size
  * | blocks implied by the size minus actual blocks | device | ctime minus mtime | atime minus ctime
  * | content fingerprint
  * </pre>

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the requests to buckets that have access logging enabled and writes them as log objects. The first object
- * appears within seconds, so that users can verify their setup; a continuously used bucket gets one every five minutes.
- * Records are buffered in memory and lost if the gateway is killed; S3 is also best effort here. Thread-safe.
+ * Buffers access log records for buckets that have logging enabled and writes them as log objects. The first object
+ * appears within seconds, so that users can verify their setup; under sustained traffic, one is written every five
+ * minutes. Delivery is best effort, as in S3: buffered records are lost if the gateway is killed. Thread-safe.
  */
 public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(AccessLogs.class);
@@ -44,7 +44,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     private static final int MAX_OBJECT_CHARS = 4 << 20;
     private static final long MIN_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
     private static final long MAX_DELAY_NANOS = Duration.ofMinutes(5).toNanos();
-    /** Records are buffered for the time their bucket has been in use, divided by this value. */
+    /** The flush delay is the duration of the bucket's current period of activity divided by this value. */
     private static final int DELAY_DIVISOR = 10;
 
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
@@ -57,7 +57,6 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
-    /** So are the mutable fields below. */
     @GuardedBy("lock")
     private final Map<LogSource, Batch> batches = new HashMap<>();
 
@@ -175,7 +174,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         }
     }
 
-    /** Waits for the next due batch and removes it. Returns empty once the gateway is closed and nothing is left. */
+    /** Waits for the next batch that is due and removes it. Returns empty once closed and fully drained. */
     private Optional<Due> next() throws InterruptedException {
         lock.lockInterruptibly();
         try {

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import java.time.LocalDate;
 
 /**
- * The properties shared by all requests in a log object.
+ * The grouping key for access log records; all records in a log object share it.
  *
  * @param bucket the bucket that was accessed
  * @param owner the ID of the account that owns the bucket

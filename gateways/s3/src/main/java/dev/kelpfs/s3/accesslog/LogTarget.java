@@ -35,7 +35,7 @@ record LogTarget(String bucket, String prefix, KeyFormat keyFormat) {
     enum KeyFormat {
         /** No format was specified; behaves like {@link #SIMPLE}. */
         DEFAULT,
-        /** The time at which the object was written. */
+        /** Not partitioned; the key contains the time at which the log object was written. */
         SIMPLE,
         /** Partitioned by account, region, bucket and the date of the requests. */
         BY_EVENT,

@@ -62,7 +62,7 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
         return list;
     }
 
-    /** Returns a stored ACL as it is reported to clients. */
+    /** Returns the ACL to report to clients, which is owner-only if ACLs are disabled. */
     public AccessControlList shown(AccessControlList list) {
         return ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED ? AccessControlList.ofOwner(bucketOwner) : list;
     }

@@ -26,7 +26,7 @@ public record PublicAccessBlock(Set<Part> parts) {
         IGNORE_PUBLIC_ACLS("IgnorePublicAcls"),
         /** Rejects new policies that allow public access. */
         BLOCK_PUBLIC_POLICY("BlockPublicPolicy"),
-        /** Restricts public policy statements to the owner's account. */
+        /** Limits access granted by a public bucket policy to the bucket owner's account. */
         RESTRICT_PUBLIC_BUCKETS("RestrictPublicBuckets");
 
         private final String text;

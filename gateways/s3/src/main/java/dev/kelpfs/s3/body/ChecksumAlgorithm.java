@@ -29,7 +29,7 @@ public enum ChecksumAlgorithm {
     public interface Sum {
         void update(byte[] bytes, int offset, int length);
 
-        /** Returns the checksum, big-endian if it is a number. No more data may be added afterwards. */
+        /** Returns the checksum; CRCs are big-endian. No more data may be added afterwards. */
         byte[] value();
     }
 

@@ -39,7 +39,7 @@ public final class ChecksumStream extends FilterInputStream {
     }
 
     /**
-     * Returns a stream for the checksum that the headers specify, either as a value to verify or just an algorithm.
+     * Returns a stream that computes the checksum requested by the headers, and verifies it if they include a value.
      * Also verifies {@code Content-MD5}.
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception InvalidRequest if the checksum is malformed or there is more than one

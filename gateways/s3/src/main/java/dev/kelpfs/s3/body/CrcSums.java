@@ -27,7 +27,7 @@ final class CrcSums {
 
     private static long combine(long polynomial, int width, long first, long second, long secondBytes) {
         long[] zeros = oneZeroBit(polynomial, width);
-        // Squaring three times turns the one-bit map into the one-byte map.
+        // Squaring three times turns the operator for one zero bit into the operator for one zero byte.
         for (int i = 0; i < 3; i++) zeros = squared(zeros);
         long combined = first;
         for (long remaining = secondBytes; remaining != 0; remaining >>>= 1) {
@@ -37,7 +37,7 @@ final class CrcSums {
         return combined ^ second;
     }
 
-    /** Returns the map that appends one zero bit; column {@code i} is the image of bit {@code i}. */
+    /** Returns the GF(2) matrix that appends one zero bit; column {@code i} is the image of bit {@code i}. */
     private static long[] oneZeroBit(long polynomial, int width) {
         long[] map = new long[width];
         map[0] = polynomial;

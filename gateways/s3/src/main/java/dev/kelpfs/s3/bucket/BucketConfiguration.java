@@ -11,8 +11,8 @@ import java.util.Map;
 /** The client-supplied configuration of a new bucket: its region and tags. Stateless. */
 public final class BucketConfiguration {
     /**
-     * The extended attribute that holds the region. It has no effect, but clients compare it with the region they
-     * requested.
+     * The extended attribute that holds the region. The region is informational only, but clients check that it matches
+     * the one they requested.
      */
     public static final String LOCATION = "Kelp-Bucket-Location";
 

@@ -83,7 +83,8 @@ public final class BucketHandlers {
         objects.files().change(List.of(path), changes -> {
             Optional<Entry> current = changes.find(path);
             if (current.isPresent()) {
-                // Clients treat BucketAlreadyOwnedByYou as success, so the bucket must also have the requested ACL.
+                // Clients treat BucketAlreadyOwnedByYou as success, so return it only if the existing bucket also has
+                // the requested ACL.
                 boolean isOwn = isOwner(call.caller(), current.get())
                         && ObjectAttributes.acl(current.get()).equals(ObjectAttributes.acl(created.build()));
                 throw (isOwn ? S3Error.BUCKET_ALREADY_OWNED_BY_YOU : S3Error.BUCKET_ALREADY_EXISTS).failure();
@@ -152,7 +153,7 @@ public final class BucketHandlers {
         objects.requireBucket(call.bucket());
         EntryPath path = objects.bucket(call.bucket());
         objects.files().change(List.of(path), changes -> {
-            // Reread the bucket, because Object Lock may have been enabled since.
+            // Reread the bucket under the lock, because Object Lock may have been enabled concurrently.
             Entry bucket = changes.find(path).orElseThrow(S3Error.NO_SUCH_BUCKET::failure);
             boolean mayHoldObjects = deletesObjects && !bucket.containsExtended(Versioning.LOCK_ATTRIBUTE);
             if (!mayHoldObjects && holdsObjects(changes, path)) throw S3Error.BUCKET_NOT_EMPTY.failure();
@@ -194,7 +195,10 @@ public final class BucketHandlers {
         return XmlResponses.of(XmlWriter.document("LocationConstraint").content(location));
     }
 
-    /** Handles ListBuckets, which returns the buckets owned by the caller or its account, plus those it may list. */
+    /**
+     * Handles ListBuckets, which returns the buckets that the caller or its account owns, plus those that the caller
+     * has permission to list.
+     */
     public Response list(S3Call call) throws IOException {
         String limit = call.parameter("max-buckets");
         long maxBuckets = limit.isEmpty() ? MAX_BUCKETS : Numbers.atLeast(1, "max-buckets", limit);

@@ -49,7 +49,7 @@ public final class ContentEncryption {
      */
     public record Stored(WrittenContent written, Map<String, ByteString> attributes) {}
 
-    /** Writes a file. The parameters are the same as for {@link FileTree#write}. */
+    /** Writes a file, encrypting its content if required. The parameters are the same as for {@link FileTree#write}. */
     public <P, T> T write(
             FileTree files,
             EntryPath path,
@@ -117,7 +117,7 @@ public final class ContentEncryption {
             all.put(
                     EncryptionAttributes.UPLOAD_KEY,
                     EncryptionAttributes.base64(key.orElseThrow().sealed().toJson()));
-            // Only other gateways use this IV; Kelp generates a separate one for each part.
+            // This base IV is only used by SeaweedFS gateways; Kelp generates a separate IV for each part.
             byte[] iv = new byte[Aes.BLOCK_BYTES];
             random.nextBytes(iv);
             all.put(EncryptionAttributes.UPLOAD_IV, EncryptionAttributes.base64(ByteString.copyFrom(iv)));

@@ -15,9 +15,9 @@ import java.util.Optional;
  * @param md5 the key's digest in Base64, which is stored to recognize the key
  */
 record CustomerKey(byte[] bytes, String md5) {
-    /** Headers for the request's target object. */
+    /** SSE-C header names for the request's target object. */
     static final HeaderSet OBJECT_HEADERS = HeaderSet.startingWith("x-amz-server-side-encryption-customer-");
-    /** Headers for the source of a copy. */
+    /** SSE-C header names for the source of a copy. */
     static final HeaderSet COPY_SOURCE_HEADERS =
             HeaderSet.startingWith("x-amz-copy-source-server-side-encryption-customer-");
 
@@ -36,9 +36,9 @@ record CustomerKey(byte[] bytes, String md5) {
     }
 
     /**
-     * Parses the three headers; returns empty if none is present.
+     * Parses the three SSE-C headers; returns empty if none is present.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if one is missing or they are inconsistent
+     * @throws dev.kelpfs.s3.protocol.S3Exception if a header is missing or the headers are inconsistent
      */
     static Optional<CustomerKey> of(HttpHeaders headers, HeaderSet names) {
         String algorithm = headers.get(names.algorithm, "");

@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
 public final class Encryption {
     private static final String METHOD = "x-amz-server-side-encryption";
     private static final String KMS_KEY_ID = METHOD + "-aws-kms-key-id";
-    /** The SSE-KMS method, which uses named keys. */
+    /** The encryption method name for SSE-KMS. */
     static final String KMS = "aws:kms";
     /** The KMS key name used when the client does not specify one. */
     private static final String DEFAULT_KEY = "alias/aws/s3";
@@ -91,9 +91,9 @@ public final class Encryption {
     }
 
     /**
-     * Returns a data key for the {@link #KMS} method.
+     * Generates an object key for SSE-KMS.
      *
-     * @param name the name of the key that wraps it; empty for the default
+     * @param name the name of the wrapping key; empty for the default
      */
     private ObjectKey kmsKey(String name, String bucket, EncryptionContext context, boolean hasBucketKey)
             throws IOException {
@@ -105,7 +105,7 @@ public final class Encryption {
     /**
      * Checks that the named key can be used to encrypt objects.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if it cannot
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the key is invalid or unusable
      */
     public void requireKey(String name, String bucket) {
         requireKeyName(name);
@@ -161,7 +161,7 @@ public final class Encryption {
     /**
      * Returns the encryption for a part, as chosen when its upload was initiated.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if the headers do not carry the same key
+     * @throws dev.kelpfs.s3.protocol.S3Exception if the request's customer key differs from the upload's
      */
     public ContentEncryption forPart(HttpHeaders headers, Entry upload) throws IOException {
         String md5 = EncryptionAttributes.customerMd5(upload.getExtendedMap());
@@ -210,7 +210,7 @@ public final class Encryption {
     }
 
     /**
-     * Verifies the customer key in a request that reads no content. Needs no server key.
+     * Verifies the customer key of a metadata-only request. Does not need the server key.
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception if the key is missing or wrong
      */

@@ -13,7 +13,10 @@ public final class EncryptionAttributes {
     static final String ALGORITHM = "X-Amz-Server-Side-Encryption";
     /** The key name, if the client specified one. */
     static final String KEY_NAME = "X-Amz-Server-Side-Encryption-Aws-Kms-Key-Id";
-    /** Whether a bucket's objects may share a KMS data key. Without a KMS, the flag is only echoed back. */
+    /**
+     * Attribute that enables sharing one KMS data key across a bucket's objects. Without a KMS, it has no effect and is
+     * only echoed back.
+     */
     static final String BUCKET_KEY = "X-Amz-Server-Side-Encryption-Bucket-Key-Enabled";
 
     static final String CUSTOMER_ALGORITHM = "X-Amz-Server-Side-Encryption-Customer-Algorithm";
@@ -111,7 +114,7 @@ public final class EncryptionAttributes {
     static byte[] iv(Entry entry) {
         ByteString customerIv = entry.getExtendedOrDefault(CUSTOMER_IV, ByteString.EMPTY);
         if (customerIv.size() == Aes.BLOCK_BYTES) return customerIv.toByteArray();
-        // Early SeaweedFS releases stored it in Base64.
+        // Early SeaweedFS releases stored the IV in Base64.
         if (!customerIv.isEmpty()) return Base64.getDecoder().decode(customerIv.toByteArray());
         ByteString key = entry.getExtendedOrDefault(SERVER_KEY, entry.getExtendedOrDefault(KMS_KEY, ByteString.EMPTY));
         if (!key.isEmpty()) return KeyRecord.parse(key).bytes("iv");

@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * <p>Source: docs/protocol/s3.md, Encryption.
  *
  * @param fields key names, digests, Base64 values and the key's associated data
- * @param offset the chunk's offset in its cipher stream; 0 if its own IV starts at the chunk
+ * @param offset the chunk's offset in its cipher stream; 0 if the chunk has its own IV
  */
 record KeyRecord(Map<String, String> fields, long offset) {
     static final String ALGORITHM = "AES256";
@@ -104,13 +104,13 @@ record KeyRecord(Map<String, String> fields, long offset) {
     }
 
     /**
-     * Returns the record for a chunk. Other gateways expect the chunk's own IV for server-managed keys, and the IV of
-     * the whole stream for customer keys.
+     * Returns the key record for a chunk. For compatibility with other gateways, it holds a per-chunk IV for
+     * server-managed keys and the whole stream's IV for customer keys.
      *
      * @param start the chunk's offset in the stream
      */
     KeyRecord ofChunk(byte[] key, byte[] iv, long start) {
-        // The wrapped key is stored only with the object, so that it can be rewrapped.
+        // Omit the wrapped key from chunks, so that rewrapping only has to update the object's attribute.
         if (isKms()) return new KeyRecord(Map.of("algorithm", Encryption.KMS, "iv", text(Aes.counter(iv, start))), 0);
         return isCustomerKey() ? new KeyRecord(with(key, iv).fields, start) : with(key, Aes.counter(iv, start));
     }
@@ -131,7 +131,9 @@ record KeyRecord(Map<String, String> fields, long offset) {
         return fields.containsKey(WRAPPED);
     }
 
-    /** Returns whether the content has a separate key, which the data key wraps. */
+    /**
+     * Returns whether the content is encrypted with a separate object key, rather than directly with the KMS data key.
+     */
     boolean hasOwnKey() {
         return fields.containsKey("encryptedDEK");
     }

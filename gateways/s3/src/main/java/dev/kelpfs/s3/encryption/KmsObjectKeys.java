@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Manages object keys that are protected by a KMS. Each is wrapped by a KMS data key, with the bucket and encryption
- * context as associated data, because the KMS itself would not detect a mismatch. Thread-safe.
+ * Manages object keys that are protected by a KMS. Each object key is wrapped by a KMS data key. The bucket and
+ * encryption context are bound as associated data, because the KMS itself would not detect a mismatch. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, KMS keys.
  *

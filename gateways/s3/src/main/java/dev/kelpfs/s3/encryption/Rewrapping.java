@@ -69,7 +69,7 @@ public final class Rewrapping {
         return objects;
     }
 
-    /** Returns how many of them were rewrapped from an older key version. */
+    /** Returns the number of objects, versions and uploads whose keys were rewrapped. */
     public long changed() {
         return changed;
     }
@@ -125,7 +125,7 @@ public final class Rewrapping {
         try {
             files.change(List.of(path), changes -> {
                 Optional<Entry> now = changes.find(path);
-                // The object may have been overwritten since, in which case it has different keys.
+                // If the object was overwritten in the meantime, its new keys are left unchanged.
                 if (now.isPresent()) changes.put(path, withKeys(now.get(), json -> replaced(json, renewed)));
                 return now;
             });

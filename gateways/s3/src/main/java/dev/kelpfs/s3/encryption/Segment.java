@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param end the offset just past the last byte
  * @param iv the stream's IV
  * @param offset the offset of the first byte in the stream
- * @param key the segment's own key, if any, as for parts that SeaweedFS encrypted with a KMS
+ * @param key the segment's own key, if any; used for parts that SeaweedFS encrypted with a KMS
  */
 record Segment(long start, long end, byte[] iv, long offset, Optional<KeyRecord> key) {
     /** The attribute that holds, for each part, its end offset in the object (8 bytes) and its IV (16 bytes). */

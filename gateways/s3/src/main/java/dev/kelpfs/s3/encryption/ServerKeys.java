@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ServerKeys {
     private static final EntryPath FILE = EntryPath.parse("/etc/s3/sse_kek");
-    /** Directory with former keys and the keys of clusters replicated with this one. */
+    /** Directory that holds previous server keys and the keys of replication peer clusters. */
     private static final EntryPath EXTRA_KEYS_DIRECTORY = EntryPath.parse("/etc/s3/sse_kek.d");
 
     private static final byte[] WRAPPED = "SWv2".getBytes(StandardCharsets.US_ASCII);
@@ -39,7 +39,7 @@ final class ServerKeys {
     private static final int SALT_BYTES = 32;
     private static final int FILE_MODE = 0600;
     private static final String KEY_ID = "sse-s3-key-1";
-    /** ID prefix of keys that are derived for a name. */
+    /** ID prefix for named keys, which are derived from the server key. */
     static final String NAMED_PREFIX = "kms/";
 
     private static final byte[] NO_ASSOCIATED_DATA = {};
@@ -91,7 +91,7 @@ final class ServerKeys {
     byte[] open(KeyRecord stored) throws IOException {
         List<byte[]> known = keys(false);
         Optional<byte[]> opened = open(stored, known);
-        // Another cluster's key may have been replicated since.
+        // Reload from the filer: another cluster's key may have been replicated after the keys were cached.
         if (opened.isEmpty()) opened = open(stored, allStoredKeys());
         if (opened.isPresent()) return opened.get();
         throw new IOException(
@@ -114,7 +114,7 @@ final class ServerKeys {
     }
 
     /**
-     * Returns the known keys, starting with the one for new objects.
+     * Returns the known server keys. The first is the active key, used for new objects.
      *
      * @param creates whether to create a key if there is none
      */
@@ -144,7 +144,7 @@ final class ServerKeys {
             try {
                 found.add(in(file));
             } catch (IOException locked) {
-                // This key needs another cluster's passphrase. The caller reports it if no key matches.
+                // Skip keys protected by another cluster's passphrase. The caller reports an error if no key matches.
             }
         }
         return found;
@@ -194,7 +194,7 @@ final class ServerKeys {
                 .setContent(ByteString.copyFromUtf8(text))
                 .build();
         boolean isCreated = files.change(List.of(FILE), changes -> {
-            // Another gateway may have created one concurrently.
+            // Another gateway may have created the key concurrently.
             boolean isMissing = changes.find(FILE).isEmpty();
             if (isMissing) changes.put(FILE, file);
             return isMissing;

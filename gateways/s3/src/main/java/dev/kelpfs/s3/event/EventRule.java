@@ -17,7 +17,7 @@ public record EventRule(String id, Form form, String arn, List<String> events, F
     /** The bucket attribute that holds all rules as an XML document; absent if there are none. */
     public static final String ATTRIBUTE = "s3-bucket-notification-configuration-xml";
 
-    /** The target types that AWS distinguishes. Kelp treats them all alike. */
+    /** The target types that AWS distinguishes. Kelp handles all of them identically. */
     public enum Form {
         QUEUE("QueueConfiguration", "Queue"),
         TOPIC("TopicConfiguration", "Topic"),
@@ -47,7 +47,10 @@ public record EventRule(String id, Form form, String arn, List<String> events, F
                     && (suffix.endsWith(other.suffix) || other.suffix.endsWith(suffix));
         }
 
-        /** Writes the filter with lowercase names; otherwise MinIO clients cannot find the rule to remove. */
+        /**
+         * Writes the filter with lowercase rule names, which MinIO clients need in order to find a rule when removing
+         * it.
+         */
         private void write(XmlWriter xml) {
             if (equals(ALL)) return;
             xml.open("Filter").open("S3Key");

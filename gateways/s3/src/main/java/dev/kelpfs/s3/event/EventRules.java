@@ -73,7 +73,7 @@ public final class EventRules {
     }
 
     /**
-     * Returns the rule for a listening client. It may include MinIO events that never occur here, such as reads,
+     * Creates the rule for a notification listener. Tolerates MinIO event types that Kelp never emits, such as reads,
      * because MinIO clients request them by default.
      *
      * @throws S3Exception InvalidArgument
@@ -100,7 +100,7 @@ public final class EventRules {
         }
         Filter filter = filter(element);
         String id = element.text("Id");
-        // Tools compare what they read back with what they sent, so a generated ID must be stable.
+        // Generated IDs must be deterministic, or tools that diff the configuration would see spurious changes.
         String generatedId = HexFormat.of().formatHex(Md5.of((arn + events + filter).getBytes(StandardCharsets.UTF_8)));
         return new EventRule(id.isEmpty() ? generatedId : id, form, arn, events, filter);
     }

@@ -29,9 +29,12 @@ import java.util.Set;
  */
 public final class ObjectChanges {
     private final String buckets;
-    /** The object most recently stamped with the request that is about to delete it, together with that request. */
+    /** The object and request ID from the most recent origin stamp, used to attribute the delete that follows. */
     private String lastStamped = "";
-    /** The object whose null version was just replaced by a delete marker, together with the request. */
+    /**
+     * The object and request ID of the most recent null delete marker, used to suppress the event for the null version
+     * that it replaces.
+     */
     private String lastMarked = "";
 
     /**
@@ -43,7 +46,7 @@ public final class ObjectChanges {
         this.buckets = buckets + "/";
     }
 
-    /** Returns the events for one entry in the filer's change log; usually one or none. */
+    /** Returns the events for one entry in the filer's change log. Most entries yield at most one event. */
     public List<ObjectEvent> of(SubscribeMetadataResponse change) {
         EventNotification event = change.getEventNotification();
         String target = event.getNewParentPath().isEmpty() ? change.getDirectory() : event.getNewParentPath();
@@ -59,7 +62,7 @@ public final class ObjectChanges {
         return compare(before, after, change.getTsNs());
     }
 
-    /** The objects in an entry, by key, and the origin recorded in it. */
+    /** The state before or after a change: the entry's objects by key, and its recorded origin. */
     private record Side(String bucket, Map<String, StoredObject> objects, Optional<EventOrigin> origin) {
         static final Side NONE = new Side("", Map.of(), Optional.empty());
     }
@@ -127,7 +130,7 @@ public final class ObjectChanges {
         if (cause.isEmpty()) return Optional.of(EventType.DELETION);
         return switch (cause.get().type()) {
             case EXPIRY -> Optional.of(EventType.EXPIRY);
-            // COPY is the old key of a renamed object.
+            // A rename is reported as COPY, so here it denotes the removal of the old key.
             case DELETION, COPY -> Optional.of(EventType.DELETION);
             default -> Optional.empty();
         };
@@ -141,8 +144,8 @@ public final class ObjectChanges {
     }
 
     /**
-     * Returns whether the object was written, with new or identical content. The filer may restructure unchanged
-     * content on its own, and some clients record times in whole seconds, so two writes can share a timestamp.
+     * Returns whether the object was overwritten, even with identical content. Neither chunks nor timestamps alone are
+     * reliable: the filer may reorganize unchanged content, and some clients record times in whole seconds.
      */
     private static boolean isWritten(StoredObject old, StoredObject now, Optional<EventOrigin> origin) {
         if (old.modified().equals(now.modified()) && old.bytes() == now.bytes()) return false;

@@ -12,8 +12,8 @@ import java.util.Collection;
 import java.util.Optional;
 
 /**
- * Records the origin of each change on objects in buckets that have event notifications. An object about to be deleted
- * is stamped too, in the same transaction, so that the change log carries the origin with the deleted entry.
+ * Records the origin of each change on objects in buckets that have event notifications. Objects are also stamped just
+ * before deletion, in the same transaction, so that the delete in the change log includes the origin.
  */
 public final class OriginFileTree extends ForwardingFileTree {
     public OriginFileTree(FileTree files) {

@@ -5,9 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A target's ARN in a rule: {@code arn:minio:sqs:<region>:<id>:<kind>}, as used by MinIO scripts, or
- * {@code arn:aws:sqs:<region>:<account>:<id>} for tools that accept nothing else; {@code sns} also works. The region
- * and account are ignored.
+ * A notification target's ARN. Accepts the MinIO form {@code arn:minio:sqs:<region>:<id>:<kind>} and the AWS form
+ * {@code arn:aws:sqs:<region>:<account>:<id>}, which may also use {@code sns}. The region and account are ignored.
  *
  * @param id the target ID
  * @param kind the target type, such as {@code webhook}; empty if the ARN does not include it

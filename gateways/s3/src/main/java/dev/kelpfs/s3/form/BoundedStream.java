@@ -5,7 +5,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** Enforces size limits on an uploaded file. If they are violated, a read fails and nothing is stored. */
+/** Enforces size limits on an uploaded file. A violation fails the read, so nothing is stored. */
 final class BoundedStream extends FilterInputStream {
     private final long minBytes;
     private final long maxBytes;

@@ -130,7 +130,8 @@ public final class FormUpload {
     }
 
     /**
-     * Returns the headers that policies are evaluated against. The request's own headers have no effect on the object.
+     * Returns the headers that policies are evaluated against. They are built from the form fields, since the request's
+     * own headers do not affect the object.
      */
     private static HttpHeaders policyHeaders(Request request, FormFields form, HttpHeaders headers) {
         HttpHeaders policyHeaders = headers.copy();
@@ -141,9 +142,9 @@ public final class FormUpload {
     }
 
     /**
-     * Converts the form fields that are headers in other uploads.
+     * Converts form fields to the equivalent PutObject headers.
      *
-     * @throws S3Exception if a field would be silently ignored
+     * @throws S3Exception if a field is unsupported, rather than silently ignoring it
      */
     private static HttpHeaders headers(FormFields form) {
         HttpHeaders headers = new DefaultHttpHeaders();

@@ -24,10 +24,10 @@ import java.util.TreeSet;
  * @param maxBytes the maximum file size
  */
 record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxBytes) {
-    /** Prefix of the checksum fields. They need no rule, because they only verify the received data. */
+    /** Prefix of the checksum fields, which need no policy condition because they only verify the received data. */
     static final String CHECKSUMS = "x-amz-checksum-";
 
-    /** Fields that are allowed without a rule. */
+    /** Form fields that do not need a matching policy condition. */
     private static final Set<String> EXEMPT_FIELDS =
             Set.of("policy", "signature", "awsaccesskeyid", "x-amz-signature", "file");
 

@@ -29,7 +29,7 @@ public final class KeyManagement implements AutoCloseable {
     private static final int KEY_BYTES = 32;
     private static final int MAX_CONCURRENT_CALLS = 32;
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);
-    /** How long a shared key is used before checking again that it has not been deleted. */
+    /** Interval between checks that the KMS key behind a shared data key still exists. */
     private static final Duration CONFIRM_INTERVAL = Duration.ofSeconds(2);
 
     private static final int BAD_REQUEST = 400;
@@ -130,7 +130,7 @@ public final class KeyManagement implements AutoCloseable {
         try {
             key(call("decrypt", wrapped.name(), new JsonObject().put("ciphertext", wrapped.ciphertext())));
         } catch (S3Exception rejected) {
-            // An unreachable or sealed KMS still has its keys.
+            // A KMS outage does not mean that the key was deleted, so keep using it.
             if (rejected.status() == UNAVAILABLE) return;
             bucketKeys.remove(name);
             unwrapped.remove(wrapped.ciphertext());

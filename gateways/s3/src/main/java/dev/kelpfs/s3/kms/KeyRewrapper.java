@@ -11,7 +11,7 @@ public final class KeyRewrapper {
     private final UnaryOperator<WrappedKey> service;
     /** The latest known version, by KMS key name. */
     private final Map<String, Long> latest = new HashMap<>();
-    /** Cached results, since the objects of a bucket can share a key. */
+    /** Cache of rewrapped keys, since many objects in a bucket can share one data key. */
     private final KeyCache<WrappedKey> rewrapped;
 
     KeyRewrapper(UnaryOperator<WrappedKey> service, Ticker ticker) {
@@ -19,7 +19,7 @@ public final class KeyRewrapper {
         this.rewrapped = new KeyCache<>(ticker);
     }
 
-    /** Returns the key wrapped with the latest version, or empty if it already is. */
+    /** Returns the key rewrapped with the latest KMS key version, or empty if it already uses that version. */
     public Optional<WrappedKey> rewrapped(WrappedKey key) {
         if (key.version() >= latest.getOrDefault(key.name(), Long.MAX_VALUE)) return Optional.empty();
         Optional<WrappedKey> known = rewrapped.find(key.ciphertext());

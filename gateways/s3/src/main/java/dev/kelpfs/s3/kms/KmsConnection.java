@@ -107,7 +107,7 @@ final class KmsConnection implements AutoCloseable {
         } catch (ConnectException | HttpTimeoutException | InterruptedIOException unreachable) {
             throw unreachable;
         } catch (IOException broken) {
-            // A pooled connection breaks when the server restarts, and it may already be back up.
+            // Retry once: a pooled connection may be stale after a server restart.
             return sendOnce(request, deadline);
         }
     }
@@ -139,7 +139,7 @@ final class KmsConnection implements AutoCloseable {
         try {
             if (body.length > 0) JsonFormat.parser().merge(new String(body, UTF_8), document);
         } catch (InvalidProtocolBufferException malformed) {
-            // Probably from a proxy; the status is sufficient.
+            // A non-JSON body probably came from a proxy; rely on the status code alone.
             return Struct.getDefaultInstance();
         }
         return document.build();

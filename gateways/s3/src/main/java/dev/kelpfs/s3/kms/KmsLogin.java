@@ -65,7 +65,9 @@ final class KmsLogin {
         });
     }
 
-    /** Returns a replacement for a rejected token, or the same token if there is no other. */
+    /**
+     * Logs in again after a token was rejected, and returns the new token. A static token may be returned unchanged.
+     */
     String replace(String rejected, Deadline deadline) throws IOException {
         return locked(deadline, () -> {
             if (token.equals(rejected)) logIn(deadline);
@@ -76,7 +78,7 @@ final class KmsLogin {
         String secret = credentials.secret().read();
         if (credentials.role().isEmpty()) {
             token = secret;
-            // Its lease is not known yet.
+            // The token's lease is unknown, so schedule an immediate renewal.
             renewalNanos = ticker.nanos();
             return;
         }
@@ -103,7 +105,7 @@ final class KmsLogin {
         renewalNanos = ticker.nanos() + TimeUnit.SECONDS.toNanos(seconds > 0 ? seconds : DEFAULT_LEASE_SECONDS) / 2;
     }
 
-    /** Renews the token if that is due, and picks up a new token from its file. */
+    /** Renews the token if it is due for renewal, and reloads it if the token file has changed. */
     void renew(Deadline deadline) throws IOException {
         locked(deadline, () -> {
             boolean isReplaced = credentials.role().isEmpty()

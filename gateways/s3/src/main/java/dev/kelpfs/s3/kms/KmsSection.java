@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads the {@code kms} section of an identities file, where SeaweedFS keeps the settings that Kelp has in
- * {@code security.toml}.
+ * Reads the {@code kms} section of an identities file. SeaweedFS stores its KMS settings there, whereas Kelp normally
+ * uses {@code security.toml}.
  */
 public final class KmsSection {
     private static final String NAME = "kms";

@@ -36,7 +36,7 @@ public record KmsSettings(
         Credentials credentials,
         Connections connections,
         Duration timeout) {
-    /** The KMS keys in {@code security.toml}. */
+    /** The KMS configuration keys in {@code security.toml}. */
     public static final List<KnownKey> KEYS = Stream.of(
                     KnownKey.read("kms", "default_provider"),
                     KnownKey.read(
@@ -137,7 +137,7 @@ public record KmsSettings(
         Set<String> all = configuration.keysInFiles().stream()
                 .filter(key -> key.startsWith(PROVIDERS) && key.endsWith(TYPE))
                 .map(key -> key.substring(PROVIDERS.length(), key.length() - TYPE.length()))
-                // The sample configuration has a section without an address.
+                // Skip providers without an address, such as the placeholder in the sample configuration.
                 .filter(name -> !TRANSIT.contains(configuration.text(PROVIDERS + name + TYPE, ""))
                         || !configuration
                                 .text(PROVIDERS + name + ".address", "")

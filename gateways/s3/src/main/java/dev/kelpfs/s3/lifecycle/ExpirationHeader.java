@@ -26,7 +26,7 @@ public final class ExpirationHeader {
     private static final Logger LOG = LoggerFactory.getLogger(ExpirationHeader.class);
     private static final int MAX_CACHED_DOCUMENTS = 1000;
     private static final int FIRST_REDIRECTION = 300;
-    /** Dates in headers have four-digit years. */
+    /** Upper bound for expiry dates, since HTTP dates have four-digit years. */
     private static final Instant MAX_DATE = Instant.parse("+10000-01-01T00:00:00Z");
 
     private final ObjectTree objects;

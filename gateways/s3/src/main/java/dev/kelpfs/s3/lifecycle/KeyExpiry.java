@@ -55,8 +55,8 @@ final class KeyExpiry {
     }
 
     /**
-     * A pending transition: the version, its write time and the target storage class. The time is needed because
-     * without versioning, all objects under a key share one ID.
+     * A pending transition: the version, its write time and the target storage class. The write time detects overwrites
+     * in unversioned buckets, where the version ID never changes.
      */
     private record Move(String id, long writtenSeconds, String storageClass) {}
 

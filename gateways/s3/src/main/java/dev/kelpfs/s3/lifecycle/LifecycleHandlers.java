@@ -16,7 +16,10 @@ public final class LifecycleHandlers {
     static final String ATTRIBUTE = "s3-bucket-lifecycle-configuration-xml";
 
     private static final String MIN_SIZE_HEADER = "x-amz-transition-default-minimum-object-size";
-    /** Small objects never transition, whatever the storage class. Terraform waits until it reads this value back. */
+    /**
+     * The only supported minimum-size mode: objects under 128 KB never transition. Terraform polls until this value is
+     * returned.
+     */
     private static final String FOR_ALL_CLASSES = "all_storage_classes_128K";
 
     private final BucketSettings settings;
@@ -45,8 +48,8 @@ public final class LifecycleHandlers {
     }
 
     /**
-     * Returns the document to store. It is kept as sent, because tools compare what they read back down to empty
-     * elements; only missing IDs are added.
+     * Returns the document to store. It is kept verbatim, apart from adding missing rule IDs, because tools compare the
+     * returned document with the original, including empty elements.
      */
     private static ByteString stored(byte[] sent) {
         List<LifecycleRule> rules = LifecycleRules.parse(sent);

@@ -47,7 +47,7 @@ record LifecycleRule(
     /**
      * The expiration of noncurrent versions.
      *
-     * @param days the days after the next version was written until they expire; 0 for immediately
+     * @param days the number of days after becoming noncurrent that a version expires; 0 for immediately
      * @param kept the number of newest noncurrent versions that are always retained
      */
     record Noncurrent(long days, long kept) {
@@ -59,7 +59,7 @@ record LifecycleRule(
      *
      * @param moreThan the exclusive minimum size in bytes; -1 for none
      * @param lessThan the exclusive maximum size in bytes
-     * @param isLegacy whether the document has the prefix directly in the rule
+     * @param isLegacy whether the rule uses the legacy top-level {@code Prefix} element instead of {@code Filter}
      */
     record Filter(String prefix, Map<String, String> tags, long moreThan, long lessThan, boolean isLegacy) {
         Filter {
@@ -128,8 +128,8 @@ record LifecycleRule(
     }
 
     /**
-     * Returns the time a number of days later, rounded up to the next midnight UTC as in S3. Days of any length are
-     * aligned to the epoch.
+     * Adds a number of days to a time and rounds up to the next midnight UTC, as S3 does. With a custom day length, day
+     * boundaries are multiples of that length since the epoch.
      */
     static Instant end(Instant begin, long days, Duration day) {
         long seconds = day.toSeconds();

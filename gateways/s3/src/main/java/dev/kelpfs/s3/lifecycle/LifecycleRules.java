@@ -43,7 +43,10 @@ final class LifecycleRules {
         throw S3Error.MALFORMED_XML.failure("a rule requires a Filter; use an empty one to match all objects");
     }
 
-    /** Like {@link #parse}, but for stored rules. SeaweedFS stored some without a filter; they apply to all objects. */
+    /**
+     * Like {@link #parse}, but for stored rules. Accepts rules without a filter, as written by SeaweedFS; these apply
+     * to all objects.
+     */
     static List<LifecycleRule> ofStored(byte[] document) {
         return rules(elements(document));
     }

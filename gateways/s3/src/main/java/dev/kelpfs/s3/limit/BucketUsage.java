@@ -20,11 +20,13 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tracks the size of buckets that have a quota, counting all files and the parts of incomplete uploads. The size is
- * computed once, then updated from the filer's change log before each write. In-flight content holds a reservation
- * until its entry exists, so concurrent writers cannot jointly exceed the quota. Thread-safe.
+ * computed once, then updated from the filer's change log before each write. In-flight uploads hold a reservation until
+ * they are committed, so concurrent writers cannot jointly exceed the quota. Thread-safe.
  */
 final class BucketUsage {
-    /** Content that still has no entry after this long never will: the write failed with an unknown outcome. */
+    /**
+     * Age at which an uncommitted reservation is released; its write is assumed to have failed with an unknown outcome.
+     */
     private static final long RESERVATION_TIMEOUT_NANOS = 600L * 1_000_000_000;
 
     private static final long NANOS_PER_DAY = 86_400L * 1_000_000_000;
@@ -33,7 +35,7 @@ final class BucketUsage {
     private final Map<EntryPath, CountedBucket> buckets = new HashMap<>();
     /** Open reservations, keyed by the first chunk of their content. */
     private final Map<FileId, Reservation> open = new ConcurrentHashMap<>();
-    /** Changes have been applied up to this time. */
+    /** Change log position up to which changes have been counted, in nanoseconds since the epoch. */
     private long countedNanos;
 
     BucketUsage(FileTree files) {
@@ -126,7 +128,7 @@ final class BucketUsage {
         return new Reservation(counted, quota, replaced);
     }
 
-    /** Keeps a reservation open until the content has an entry or is discarded. */
+    /** Registers an uploaded write's reservation, which stays open until the write is committed or discarded. */
     void stored(List<FileChunk> chunks, Reservation reservation) throws IOException {
         reservation.storedNanos = files.latestChange();
         Optional<FileId> first = first(chunks);
@@ -137,7 +139,7 @@ final class BucketUsage {
     /**
      * Rechecks the quota just before the entry is created, because writers on other gateways may have used the space.
      *
-     * @param replaced the size of the object now being replaced; capped at the initial value
+     * @param replaced the current size of the object being replaced; capped at its size when the upload started
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if there is no longer enough space
      */
     void requireSpace(List<FileChunk> chunks, Replaced replaced) throws IOException {
@@ -157,7 +159,7 @@ final class BucketUsage {
         return chunks.isEmpty() ? Optional.empty() : ChunkIds.of(chunks.getFirst());
     }
 
-    /** Releases the reservations for content that now has an entry or was discarded. */
+    /** Releases the reservations for chunks that were committed or discarded. */
     synchronized void settled(Collection<FileChunk> chunks) {
         if (open.isEmpty()) return;
         // Count the new entry before releasing its reservation, so that its bytes are never unaccounted for.
@@ -178,7 +180,7 @@ final class BucketUsage {
 
     private void catchUp() throws IOException {
         long now = files.latestChange();
-        // Older changes may no longer be in the log.
+        // After a long gap, the change log may have been truncated, so drop the counts and rescan.
         if (now - countedNanos > NANOS_PER_DAY) buckets.clear();
         if (!buckets.isEmpty() && now > countedNanos) files.readChanges(countedNanos, now, this::count);
         countedNanos = now;
@@ -190,8 +192,8 @@ final class BucketUsage {
         if (change.hasOldEntry()) add(event.getDirectory(), change.getOldEntry(), -1);
         if (!change.hasNewEntry()) return;
         add(target, change.getNewEntry(), 1);
-        // The writer may not have seen its commit yet. Until it does, the bytes would count twice and other writes be
-        // denied.
+        // Release the reservation now rather than waiting for the writer; otherwise the bytes would be counted twice
+        // and could cause spurious denials.
         if (!open.isEmpty()) release(change.getNewEntry().getChunksList());
     }
 

@@ -5,22 +5,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The byte count of one bucket. During the initial scan, changes to names that the scan has not reached are ignored,
- * because it will see them. Access is guarded by the {@link BucketUsage} lock.
+ * The byte count of one bucket. During the initial scan, changes ahead of the scan position are ignored, because the
+ * scan will pick them up. Access is guarded by the {@link BucketUsage} lock.
  */
 final class CountedBucket {
-    /** Sorts after all paths, because this byte never occurs in UTF-8. */
+    /** Sentinel key that sorts after all paths, because 0xff never occurs in UTF-8. */
     static final byte[] END = {(byte) 0xff};
 
     /** Bytes in the files counted so far. */
     long stored;
-    /** Bytes being written that have no entry yet. */
+    /** Bytes reserved by in-flight writes. */
     long reserved;
     /** The scan position in {@link #key} order; everything up to it is counted. */
     private byte[] position = {};
     /** The end of the range currently being listed. */
     private byte[] listed = {};
-    /** Whether a name in that range has changed since it was listed. */
+    /** True if an entry in the current range has changed since the range was listed. */
     private boolean hasChanged;
 
     /** Returns a sort key in depth-first order: a directory, then its contents, then the next name. */

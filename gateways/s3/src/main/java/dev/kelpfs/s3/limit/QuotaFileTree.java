@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Rejects an upload in mid-stream as soon as it would exceed its bucket's quota. Delegates everything else to the
+ * Enforces bucket quotas by failing an upload as soon as it would exceed the quota. Delegates everything else to the
  * wrapped tree.
  */
 public final class QuotaFileTree extends ForwardingFileTree {
@@ -67,14 +67,17 @@ public final class QuotaFileTree extends ForwardingFileTree {
         } catch (IOException | RuntimeException failed) {
             boolean isDiscarded =
                     stored.isEmpty() || (failed instanceof Rejection rejection && rejection.changedNothing());
-            // If the outcome is unknown, keep the reservation: the entry may be counted already, or soon.
+            // If the outcome is unknown, keep the reservation, because the commit may still show up in the change log.
             if (isDiscarded && !stored.isEmpty()) usage.settled(stored);
             if (isDiscarded) reservation.release();
             throw failed;
         }
     }
 
-    /** Returns the size of the object that a write will replace, or 0 in a versioned bucket, which keeps it. */
+    /**
+     * Returns the size of the object that a write will replace, or 0 in a versioned bucket, where the old version is
+     * retained.
+     */
     private long replacedBytes(EntryPath bucket, Entry settings, EntryPath path) throws IOException {
         if (Versioning.of(settings) == Versioning.ENABLED) return 0;
         return find(object(bucket, path))
@@ -129,8 +132,8 @@ public final class QuotaFileTree extends ForwardingFileTree {
     }
 
     /**
-     * Checks written entries against the quota and records them, because their actual sizes count once the change is
-     * committed.
+     * Checks written entries against the quota and records them, so that their reservations can be released after the
+     * commit.
      */
     private static final class Recording implements Changes {
         private final Changes changes;
@@ -163,7 +166,7 @@ public final class QuotaFileTree extends ForwardingFileTree {
 
         @Override
         public void putUnfinished(EntryPath path, Entry entry) throws IOException {
-            // The existing object remains until the upload is completed.
+            // A part does not replace the existing object yet, so keep the replaced size from when the write started.
             usage.requireSpace(entry.getChunksList(), () -> Long.MAX_VALUE);
             changes.putUnfinished(path, entry);
             written.add(entry);

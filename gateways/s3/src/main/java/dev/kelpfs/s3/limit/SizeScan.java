@@ -12,14 +12,14 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Sums the file sizes in a bucket that is being modified concurrently. It lists entries in batches; if one of them
- * changes before the change log has been read up to that point, it retries with a smaller batch. Not thread-safe.
+ * Sums the file sizes in a bucket that is being modified concurrently. Entries are listed in batches. If the change log
+ * shows that a batch changed while it was being listed, the scan retries with a smaller batch. Not thread-safe.
  */
 final class SizeScan {
     private static final int MAX_BATCH_SIZE = 1000;
     private static final int MAX_ATTEMPTS = 50;
 
-    /** Applies all changes up to now. */
+    /** Callback that applies all pending changes from the change log. */
     @FunctionalInterface
     interface Changes {
         void catchUp() throws IOException;

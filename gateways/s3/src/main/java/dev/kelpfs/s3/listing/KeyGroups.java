@@ -16,7 +16,10 @@ record KeyGroups(String prefix, String delimiter) {
         return at < 0 ? "" : key.substring(0, at + delimiter.length());
     }
 
-    /** Returns whether a page ended with a common prefix, in which case the next page starts after all of its keys. */
+    /**
+     * Returns whether a page's last item is a common prefix, in which case the next page must skip all keys under that
+     * prefix.
+     */
     boolean isGroup(String last) {
         return !last.isEmpty() && of(last).equals(last);
     }

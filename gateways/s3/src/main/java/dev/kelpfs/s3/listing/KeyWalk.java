@@ -17,15 +17,14 @@ import java.util.PriorityQueue;
 import java.util.function.IntSupplier;
 
 /**
- * Visits the keys of a bucket in order, starting at any key. The filer sorts names within each directory, but key order
- * differs in two ways:
+ * Visits the keys of a bucket in order, starting at any key. The filer sorts names within each directory, but S3 key
+ * order differs in two ways:
  *
  * <ul>
- *   <li>A slash sorts after some characters that names can contain, so {@code a-b} comes before {@code a/b}. A
- *       directory's contents are therefore visited when its name plus a slash is the next key.
- *   <li>The versions of {@code a} are in the directory {@code a.versions}, which sorts after {@code a-b}. A key that
- *       sorts before a name but whose versions sort after it is always a prefix of that name; {@link VersionedNames}
- *       finds such keys.
+ *   <li>A slash sorts after some valid name characters, so {@code a-b} comes before {@code a/b}. A directory is
+ *       therefore deferred until the walk reaches its name plus a slash.
+ *   <li>The versions of {@code a} are in the directory {@code a.versions}, which sorts after {@code a-b}. Such a key is
+ *       always a prefix of the names listed in between, which is how {@link VersionedNames} finds it in time.
  * </ul>
  *
  * <p>Not thread-safe.
@@ -38,7 +37,7 @@ final class KeyWalk {
     private final IntSupplier sizeHint;
     private final Visitor visitor;
 
-    /** Receives each key until it returns false. */
+    /** Callback for each key; returning false stops the walk. */
     @FunctionalInterface
     interface Visitor {
         /**
@@ -54,8 +53,8 @@ final class KeyWalk {
      * Creates a walk.
      *
      * @param isVersioned whether the bucket's objects can have versions
-     * @param sizeHint supplies the number of further keys that the visitor is likely to consume, to avoid reading more;
-     *     0 if unknown
+     * @param sizeHint supplies an estimate of how many more keys the visitor needs, to avoid over-fetching; 0 if
+     *     unknown
      */
     KeyWalk(FileTree files, boolean isVersioned, IntSupplier sizeHint, Visitor visitor) {
         this.files = files;
@@ -116,7 +115,10 @@ final class KeyWalk {
             return shouldContinue[0];
         }
 
-        /** Queues directories whose names sort before the first name but whose contents sort after it. */
+        /**
+         * Queues directories that sort before the start name but whose keys sort after it, such as {@code a} when
+         * starting at {@code a-b}.
+         */
         private void addEarlier(String name) throws IOException {
             for (int end = 1; end < name.length(); end++) {
                 if (name.charAt(end) >= '/' || Character.isHighSurrogate(name.charAt(end - 1))) continue;

@@ -45,7 +45,7 @@ record ListingPage(List<Item> items, boolean isTruncated) {
         while (!collector.isDone) {
             String from = collector.from;
             // A common prefix ends the walk; the next walk starts after all keys with that prefix.
-            KeyWalk walk = new KeyWalk(objects.files(), isVersioned, collector::wanted, (key, object, versions) -> {
+            KeyWalk walk = new KeyWalk(objects.files(), isVersioned, collector::sizeHint, (key, object, versions) -> {
                 Optional<StoredObject> latest = objects.latest(new ObjectAddress(bucket, key), object, versions);
                 return latest.isEmpty() || collector.take(latest.get());
             });
@@ -67,10 +67,10 @@ record ListingPage(List<Item> items, boolean isTruncated) {
         }
 
         /**
-         * Returns how many keys to fetch: the free slots, plus the marker key, which comes first, plus one to detect
-         * truncation. With a delimiter there is no hint, because a common prefix can end the walk at any key.
+         * Returns how many keys to fetch: the rest of the page, plus one for the marker key and one to detect
+         * truncation. Returns 0 (no hint) if there is a delimiter, because a common prefix can end the walk at any key.
          */
-        int wanted() {
+        int sizeHint() {
             return wanted.groups.delimiter().isEmpty() ? wanted.maxKeys - items.size() + 2 : 0;
         }
 

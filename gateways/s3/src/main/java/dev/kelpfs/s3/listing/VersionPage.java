@@ -48,8 +48,8 @@ record VersionPage(List<Item> items, boolean isTruncated) {
     /**
      * The parameters of a listing.
      *
-     * @param key list only keys and common prefixes after this one; empty for all
-     * @param version also list that key's versions older than this one; empty for none
+     * @param key the key marker: list only keys and common prefixes after it; empty for all
+     * @param version the version ID marker: also list the marker key's versions that are older than it; empty for none
      */
     record Query(KeyGroups groups, String key, String version, int maxKeys) {}
 
@@ -60,7 +60,7 @@ record VersionPage(List<Item> items, boolean isTruncated) {
         while (!collector.isDone) {
             String from = collector.from;
             // A common prefix ends the walk; the next walk starts after all keys with that prefix.
-            if (new KeyWalk(objects.files(), isVersioned, collector::wanted, collector::take)
+            if (new KeyWalk(objects.files(), isVersioned, collector::sizeHint, collector::take)
                     .visit(objects.bucket(bucket), from)) break;
         }
         return new VersionPage(collector.items, collector.isTruncated);
@@ -83,7 +83,7 @@ record VersionPage(List<Item> items, boolean isTruncated) {
         }
 
         /** Returns how many keys to fetch, assuming that most have one version. See {@link ListingPage}. */
-        int wanted() {
+        int sizeHint() {
             return wanted.groups.delimiter().isEmpty() ? wanted.maxKeys - items.size() + 2 : 0;
         }
 

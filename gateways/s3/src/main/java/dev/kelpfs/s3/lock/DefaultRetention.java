@@ -11,7 +11,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 
-/** A bucket's default retention, applied to new versions that are uploaded without one. Either days or years is 0. */
+/**
+ * A bucket's default retention, applied to new versions that are uploaded without an explicit retention. Exactly one of
+ * days and years is nonzero.
+ */
 public record DefaultRetention(Mode mode, int days, int years) {
     private static final String MODE = "Lock-Default-Mode";
     private static final String DAYS = "Lock-Default-Days";

@@ -16,7 +16,7 @@ public record Retention(Mode mode, Instant until) {
     public enum Mode {
         /** Callers with the bypass permission can end it. */
         GOVERNANCE,
-        /** No one can end it. */
+        /** The retention period cannot be shortened by any user. */
         COMPLIANCE;
 
         static Optional<Mode> of(String name) {

@@ -42,7 +42,7 @@ public final class BucketSizes {
     private Map<String, Size> known = Map.of();
     private long cachedNanos;
 
-    /** The size of one bucket. The first two fields exclude replication. */
+    /** The size of one bucket. {@code bytes} and {@code files} exclude replicas. */
     private static final class Size {
         private long bytes;
         private long files;

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Records request metrics and reports requests to the audit log and bucket access logs. Thread-safe. */
 public final class Monitor {
     private static final String PREFIX = "SeaweedFS_s3_";
-    /** Methods with their own label. All others share one, because clients could make up arbitrarily many. */
+    /** HTTP methods that get their own metric label. All others share one label, to bound cardinality. */
     private static final Set<String> METHODS = Set.of("GET", "HEAD", "PUT", "POST", "DELETE", "OPTIONS");
 
     private static final String OTHER = "other";
@@ -99,7 +99,7 @@ public final class Monitor {
      */
     public record Outcome(int status, String errorCode, String reason) {}
 
-    /** Notified of every request. */
+    /** Callback that is notified of every handled request. */
     @FunctionalInterface
     public interface Listener {
         /**

@@ -21,11 +21,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Stores rejected write requests as small filer files for an hour, so that users can look up the reason by request ID.
- * Each gateway stores at most 1,000 per hour, because more would add nothing and rejection must stay cheap.
- * Thread-safe.
+ * Each gateway stores at most 1,000 per hour to keep rejections cheap. Thread-safe.
  */
 public final class RejectedRequests implements Monitor.Listener, AutoCloseable {
-    /** Contains one JSON file per request, named by its request ID. */
+    /** Directory that holds one JSON file per rejected request, named by request ID. */
     public static final EntryPath DIRECTORY = EntryPath.parse("/topics/.system/kelp/refused");
 
     private static final Logger LOG = LoggerFactory.getLogger(RejectedRequests.class);
@@ -42,7 +41,7 @@ public final class RejectedRequests implements Monitor.Listener, AutoCloseable {
     private final InstantSource clock;
     private final BlockingQueue<RejectedRequest> queue = new ArrayBlockingQueue<>(MAX_QUEUED);
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-refused").unstarted(this::run);
-    /** So is the next field. */
+    /** Start of the current rate-limit window. */
     @GuardedBy("this")
     private Instant windowStart = Instant.EPOCH;
 

@@ -22,7 +22,10 @@ public final class RequestContext {
     Optional<String> call = Optional.empty();
 
     String rejectionCode = "";
-    /** The missing permission and the deciding statement; empty if there is none. */
+    /**
+     * Why access was denied: the missing permission and the policy statement responsible. Empty if access was not
+     * denied.
+     */
     String denialReason = "";
 
     private Optional<Entry> settings = Optional.empty();
@@ -70,7 +73,7 @@ public final class RequestContext {
         denialReason = reason;
     }
 
-    /** Records the error code of a request whose response already describes the error. */
+    /** Records the error code for a handler that returns an error response instead of throwing. */
     public void rejected(String errorCode) {
         rejectionCode = errorCode;
     }
@@ -101,7 +104,7 @@ public final class RequestContext {
         return request;
     }
 
-    /** Adds a key that a batch delete is allowed to delete. */
+    /** Records a key that a batch delete is authorized to delete. */
     public void deletion(String key) {
         deletions.add(key);
     }
@@ -110,7 +113,7 @@ public final class RequestContext {
         return address.map(ObjectAddress::bucket).orElse("");
     }
 
-    /** Returns the client's address, also behind trusted proxies. */
+    /** Returns the client's address, taking trusted proxies into account. */
     String remoteAddress() {
         return BucketHosts.client(request);
     }

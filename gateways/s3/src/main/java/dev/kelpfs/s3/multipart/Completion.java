@@ -102,7 +102,7 @@ public final class Completion {
         call.early().allow(head -> EncryptionAttributes.describe(head, initiated.getExtendedMap()));
         return objects.files().change(List.of(path, objects.path(call.address())), changes -> {
             Optional<StoredObject> current = objects.find(changes, call.address());
-            // The client retried while its first request was still running.
+            // This is a retry, and the original request completed the upload in the meantime.
             if (current.filter(object -> isResultOf(object, call)).isPresent()) return current.get();
             Entry upload = uploads.require(call);
             List<Part> all = uploads.parts(path);

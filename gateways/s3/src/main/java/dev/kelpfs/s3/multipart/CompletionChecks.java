@@ -24,9 +24,9 @@ final class CompletionChecks {
     private CompletionChecks() {}
 
     /**
-     * Returns whether the request must include a checksum for every part. That is the case if the object's checksum is
-     * composite and the request includes any checksum at all. Amazon S3 always requires them, but SeaweedFS clients
-     * send none.
+     * Returns whether the request must include a checksum for every part. This is required if the object's checksum is
+     * composite and the request includes at least one checksum. Amazon S3 always requires part checksums, but SeaweedFS
+     * clients send none.
      */
     static boolean needsChecksums(S3Call call, List<XmlElement> requested, Optional<DeclaredChecksum> declared) {
         if (declared.isEmpty() || !declared.get().isComposite()) return false;
@@ -112,8 +112,8 @@ final class CompletionChecks {
     }
 
     /**
-     * Computes the checksum of an upload that was created without an algorithm but whose parts have checksums anyway,
-     * because SDKs send them by default.
+     * Computes an object checksum for an upload that declared no algorithm, using the part checksums that SDKs send by
+     * default.
      */
     private static ObjectChecksum combine(ChecksumAlgorithm algorithm, boolean isComposite, List<Part> parts) {
         PartChecksums sums = new PartChecksums(algorithm, isComposite);

@@ -80,8 +80,8 @@ public final class PartWriter {
                         terms,
                         stored -> entry(stored, checksum.get()),
                         part -> files.change(List.of(path), changes -> {
-                            // The upload may have been completed or aborted while the part was in transit. That cannot
-                            // happen during this transaction.
+                            // Recheck inside the transaction: the upload may have been completed or aborted while the
+                            // part was in transit.
                             uploads.require(call);
                             changes.putUnfinished(path, part);
                             return new StoredObject("", part);

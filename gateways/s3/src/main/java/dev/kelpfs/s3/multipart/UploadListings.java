@@ -123,8 +123,8 @@ public final class UploadListings {
     }
 
     /**
-     * Returns the first page of uploads after the marker, plus one more if there is one. Uploads are stored in ID
-     * order, so all of them must be read.
+     * Returns the page of uploads after the marker, plus one extra item to detect truncation. Uploads are stored in ID
+     * order rather than key order, so this scans all of them.
      */
     private NavigableMap<Listed, Entry> find(S3Call call, int limit) throws IOException {
         String prefix = call.parameter("prefix");

@@ -20,7 +20,7 @@ public final class Deliveries implements AutoCloseable {
     private final EventTargets targets;
     private final String gateway;
     private final Ticker ticker;
-    /** Confined to the background thread. */
+    /** Running deliveries by target. Confined to the background thread. */
     private final Map<TargetDefinition, Delivery> running = new HashMap<>();
 
     private final Semaphore changes = new Semaphore(1);

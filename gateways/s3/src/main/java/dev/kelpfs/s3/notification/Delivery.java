@@ -16,14 +16,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the events of all buckets to one target, unless another gateway is already doing so. It resumes the change
- * log where the previous gateway stopped, so no event is lost when the target is unavailable or a gateway is killed;
- * events may be delivered twice.
+ * Delivers the events of all buckets to one target, unless another gateway holds the target's lease. Delivery is at
+ * least once: it resumes from the last checkpoint in the change log, so no event is lost when the target is unavailable
+ * or a gateway is killed.
  */
 final class Delivery implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Delivery.class);
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
-    /** Delay before retrying an unusable target, whose host name may resolve later. */
+    /**
+     * Delay before retrying a target that could not be opened, for example because its host name does not resolve yet.
+     */
     private static final Duration RETRY_DELAY = Duration.ofMinutes(1);
 
     private static final long MAX_CHECKPOINT_INTERVAL_NANOS =
@@ -31,8 +33,8 @@ final class Delivery implements AutoCloseable {
     /** Allowed clock skew between the client that defines a target and the filer. */
     private static final long SKEW_NANOS = Duration.ofMinutes(1).toNanos();
     /**
-     * Maximum look-back when a delivery first starts. Rules are created through gateways, so a target that had no
-     * delivery for longer than this had no rules either.
+     * Maximum look-back when a delivery first starts. Older changes can be skipped: rules are created through a
+     * gateway, which would have started the delivery at that time.
      */
     private static final long MAX_LOOKBACK_NANOS = Duration.ofHours(1).toNanos();
 
@@ -47,13 +49,13 @@ final class Delivery implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile String reported = "";
 
-    /** One period in which this gateway holds the lease. */
+    /** The delivery state for one lease term of this gateway. */
     private final class Term {
         private final EventDispatcher dispatcher;
         private final WatchedBuckets buckets = new WatchedBuckets(files.buckets(), definition.id());
         private final ObjectChanges changes = new ObjectChanges(files.buckets());
         private long readNanos;
-        /** Number of rule changes so far. So are the rules. */
+        /** Number of rule changes so far. The rules themselves are guarded by the same lock. */
         @GuardedBy("this")
         private int ruleChanges;
 
@@ -137,7 +139,8 @@ final class Delivery implements AutoCloseable {
                         dispatcher.add(event.bucket() + "/" + event.key(), json.get(), message.getTsNs());
                 }
             } else if (buckets.changesRules(message)) {
-                // The rules are checkpointed together with the time up to which everything was sent under the old ones.
+                // Drain the queues first, so that a checkpoint never pairs the new rules with unsent events from the
+                // old ones.
                 dispatcher.awaitAll();
                 Optional<String> test;
                 synchronized (this) {
@@ -147,7 +150,7 @@ final class Delivery implements AutoCloseable {
                 }
                 if (test.isPresent()) {
                     dispatcher.add("", test.get(), message.getTsNs());
-                    // Object events use other queues and could otherwise overtake the test event.
+                    // Wait for the test event, because object events use other queues and could overtake it.
                     dispatcher.awaitAll();
                 }
             }
@@ -251,7 +254,10 @@ final class Delivery implements AutoCloseable {
         }
     }
 
-    /** Returns the initial progress. No rule can have referred to the target before it was defined. */
+    /**
+     * Returns the initial checkpoint. It starts at about the target's creation time, since no earlier rule can refer to
+     * the target.
+     */
     private Progress initialProgress() throws IOException {
         long latest = files.latestChange();
         long start =

@@ -14,19 +14,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The lease and checkpoint for one target, stored in the filer: which gateway delivers its events, and how far it has
- * got. The holder rewrites the record periodically. If it stops for a while, another gateway may take over; this does
- * not compare clocks across machines. Thread-safe.
+ * The lease and checkpoint for one target, stored in the filer. It identifies the gateway that delivers the target's
+ * events and its position in the change log. The holder renews the lease by rewriting the record, and another gateway
+ * may take over once renewals stop. Expiry does not depend on synchronized clocks. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Events.
  */
 final class DeliveryRecord {
     static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/event-deliveries");
-    /** A holder that has not renewed the lease for this long is considered dead. */
+    /** Time without a renewal after which the lease expires. */
     private static final long LEASE_TIMEOUT_NANOS = Duration.ofSeconds(90).toNanos();
     /**
-     * A holder that could not renew for this long must not start a send, because another gateway may soon take over. A
-     * send finishes within 60 s.
+     * Time after the last renewal during which the holder may start a send. Sends time out after 60 s, so they finish
+     * before the lease expires.
      */
     private static final long SEND_WINDOW_NANOS = Duration.ofSeconds(25).toNanos();
 
@@ -38,7 +38,9 @@ final class DeliveryRecord {
 
     private final FileTree files;
     private final EntryPath file;
-    /** Stored separately, because it rarely changes and can be large. */
+    /**
+     * Path of the checkpointed bucket rules, which are stored separately because they rarely change and can be large.
+     */
     private final EntryPath buckets;
 
     private final String self;
@@ -52,7 +54,7 @@ final class DeliveryRecord {
     /**
      * A delivery checkpoint.
      *
-     * @param nanos all events up to this time have been sent; 0 starts at the oldest one in the filer
+     * @param nanos the time up to which all events have been sent; 0 to start at the oldest change in the log
      * @param buckets the result of {@link WatchedBuckets#stored} at that time
      * @param problem why delivery is stalled; empty if it is not
      */
@@ -118,7 +120,10 @@ final class DeliveryRecord {
         return now - lastRenewalNanos >= LEASE_TIMEOUT_NANOS;
     }
 
-    /** Returns whether this gateway may still send, after a successful {@link #acquire}. */
+    /**
+     * Returns whether the lease was renewed recently enough to start a send. Only valid after a successful
+     * {@link #acquire}.
+     */
     boolean isHeld() {
         return ticker.nanos() - writtenNanos < SEND_WINDOW_NANOS;
     }

@@ -27,7 +27,7 @@ final class EventDispatcher implements AutoCloseable {
     private static final long INITIAL_BACKOFF_NANOS = Duration.ofMillis(200).toNanos();
     private static final int BACKOFF_MULTIPLIER = 5;
     private static final long MAX_BACKOFF_NANOS = Duration.ofMinutes(5).toNanos();
-    /** After sleeping this long, a worker checks whether another one has reached the target. */
+    /** Maximum sleep during backoff, so that a worker notices when another worker has reached the target. */
     private static final long MAX_SLEEP_NANOS = Duration.ofSeconds(10).toNanos();
 
     private record Message(String key, String json, long nanos) {}
@@ -139,7 +139,7 @@ final class EventDispatcher implements AutoCloseable {
     /**
      * Sends a message, retrying until the target responds.
      *
-     * @return false if the target rejected it and it should be retried
+     * @return false if the target rejected the message and the caller should retry it
      */
     private boolean trySend(Message message, int rejections) throws InterruptedException {
         while (true) {

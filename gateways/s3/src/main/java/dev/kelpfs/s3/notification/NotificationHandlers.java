@@ -38,8 +38,8 @@ public final class NotificationHandlers {
     }
 
     /**
-     * Stores the rules. Each target with a new rule then gets a test event, once its delivery sees the rule in the
-     * change log.
+     * Stores the rules. Each target with a new rule receives a test event when its {@link Delivery} reads the change
+     * from the change log.
      */
     public Response put(S3Call call) throws IOException {
         settings.bucket(call.bucket());

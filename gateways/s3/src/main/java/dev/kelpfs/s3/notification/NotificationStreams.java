@@ -58,7 +58,7 @@ public final class NotificationStreams implements AutoCloseable {
         private final long startNanos = ticker.nanos();
         private long writtenNanos;
         private long position;
-        /** The error that ended writing, if any. */
+        /** The write error that ended the stream, if any. */
         private @Nullable IOException failure;
 
         Listener(BodySink sink, Entry bucket, EventRule rule, long position) {

@@ -56,7 +56,7 @@ record TargetDefinitions(FileTree files) {
     /**
      * Checks that a rule's target exists and is usable.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument if it is not
+     * @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument if the target is missing or unusable
      */
     void require(String arn, EventTargets targetFactory) throws IOException {
         Optional<TargetArn> name = TargetArn.parse(arn);
@@ -73,7 +73,7 @@ record TargetDefinitions(FileTree files) {
         try {
             targetFactory.open(definition.get()).close();
         } catch (IOException unusable) {
-            // Only log the reason, since it can contain a secret address.
+            // Log the reason instead of returning it to the client, since it can contain a secret URL.
             LOG.warn("rejecting a rule for unusable target {}: {}", name.get().id(), unusable.getMessage());
             throw invalidDestination(arn, "target " + arn + " is unusable; run s3.events in weed shell for details");
         }

@@ -111,7 +111,10 @@ public record TopicCalls(Topics topics) {
         throw invalid("topic attribute " + attribute + " is not supported; only " + POLICY + " is");
     }
 
-    /** Returns the default policy in AWS's wording, under which the permissions of the topic's account decide. */
+    /**
+     * Returns the AWS default topic policy, which leaves access control to the identity policies of the topic's
+     * account.
+     */
     private static String defaultPolicy(Name topic) {
         return """
                 {"Version": "2012-10-17", "Statement": [{"Sid": "__default_statement_ID", "Effect": "Allow", "Principal": {"AWS": "*"},

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
  * <p>Source: docs/protocol/iam.md, Topics.
  */
 public final class Topics {
-    /** Contains one file per topic, named {@code account:name}. */
+    /** Directory that holds one file per topic, named {@code account:name}. */
     private static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/topics");
 
     private static final String POLICY = "Kelp-Topic-Policy";
@@ -120,8 +120,8 @@ public final class Topics {
     }
 
     /**
-     * Returns whether a caller may perform an action on a topic. Within the topic's account, the caller's permissions
-     * decide; across accounts, the topic policy must also allow it.
+     * Returns whether a caller may perform an action on a topic. Within the topic's account, an allow in either the
+     * caller's policies or the topic policy is enough; cross-account access needs both.
      *
      * @param action an action such as {@code sns:Publish}
      * @param keys returns the values of a lowercase condition key
@@ -148,7 +148,7 @@ public final class Topics {
     Optional<Boolean> mayPublish(Identity caller, String arn) throws IOException {
         Optional<Name> topic = Name.parse(arn);
         Optional<String> policy = topic.isEmpty() ? Optional.empty() : policy(topic.get());
-        // A caller that may configure a bucket may publish to its own account's topics.
+        // Permission to configure the bucket is enough to publish to topics in the caller's own account.
         return policy.map(text -> topic.get().account.equals(account(caller))
                 || allows(caller, "sns:Publish", topic.get(), text, key -> List.of()));
     }

@@ -26,9 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The buckets that have rules for one target, as of the change log position being delivered, which can be far in the
- * past. As a result, the last events of a deleted bucket are still sent, and a new rule does not apply to earlier
- * changes. Not thread-safe.
+ * Tracks the buckets that have rules for one target, as of the current change log position rather than the present.
+ * This way, the last events of a deleted bucket are still sent, and a new rule does not apply to earlier changes. Not
+ * thread-safe.
  */
 final class WatchedBuckets {
     /** The bucket attributes needed to build messages. */
@@ -51,7 +51,7 @@ final class WatchedBuckets {
         this.target = target;
     }
 
-    /** Restores the buckets returned by {@link #stored}. */
+    /** Restores the state from a snapshot returned by {@link #stored}. */
     void restore(Map<String, ByteString> stored) throws InvalidProtocolBufferException {
         for (ByteString each : stored.values()) set(Entry.parseFrom(each));
     }
@@ -78,7 +78,7 @@ final class WatchedBuckets {
         now.values().forEach(this::set);
     }
 
-    /** Returns whether a change creates, modifies or deletes a bucket itself. */
+    /** Returns whether a change applies to a bucket's own entry rather than to its contents. */
     boolean isBucketChange(SubscribeMetadataResponse event) {
         return event.getDirectory().equals(directory);
     }

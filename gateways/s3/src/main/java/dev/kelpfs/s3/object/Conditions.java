@@ -19,7 +19,7 @@ public final class Conditions {
     private Conditions() {}
 
     /**
-     * Rejects a write before its content is copied if the conditions already fail. The transaction checks them again.
+     * Checks the write conditions early, to fail before any content is copied. They are rechecked in the transaction.
      */
     static void requireWritableNow(S3Call call, ObjectTree objects) throws IOException {
         if (WRITE_CONDITIONS.stream().noneMatch(call.request().headers()::contains)) return;
@@ -41,17 +41,17 @@ public final class Conditions {
     }
 
     /**
-     * Returns the error, naming the first condition that failed. Client libraries use it to detect that an object
-     * already exists.
+     * Returns a PreconditionFailed error that names the first failed condition. Client libraries use that name to
+     * detect that an object already exists.
      */
     static S3Exception failed(Request request, StoredObject object) {
         return S3Error.PRECONDITION_FAILED.failure().with("Condition", failedHeader(request, object, ""));
     }
 
     /**
-     * Returns the header of the failed condition.
+     * Returns the header name of the failed condition.
      *
-     * @param prefix the prefix of the source headers; empty for those of the object itself
+     * @param prefix the header prefix for conditions on a copy source; empty for conditions on the target
      */
     private static String failedHeader(Request request, StoredObject object, String prefix) {
         Optional<String> match = request.header(prefix + "If-Match");
@@ -62,9 +62,9 @@ public final class Conditions {
     }
 
     /**
-     * Checks the conditions of a delete.
+     * Checks the conditions of a delete. An empty ETag, size or time matches any object.
      *
-     * @param tag the expected ETag; like the size and time, empty to match any
+     * @param tag the expected ETag
      * @throws dev.kelpfs.s3.protocol.S3Exception PreconditionFailed or NoSuchKey
      */
     static void requireExpected(String tag, String size, String time, Optional<StoredObject> current) {

@@ -98,8 +98,8 @@ public final class CopyHandler {
     }
 
     /**
-     * Returns whether the request has a body. A body of unknown length may be empty: proxies produce one when the end
-     * of a request arrives after its headers.
+     * Returns whether the request has a non-empty body. A body of unknown length must be read to find out, because
+     * proxies may forward an empty body with chunked encoding.
      */
     private static boolean hasContent(S3Call call) throws IOException {
         long bytes = call.request().contentLength();
@@ -163,7 +163,7 @@ public final class CopyHandler {
         (replacesTags ? sent : source.entry().getExtendedMap()).forEach((name, value) -> {
             if (name.startsWith(ObjectTags.PREFIX)) attributes.put(name, value);
         });
-        // These always come from the request, never from the source.
+        // The storage class and redirect location always come from the request, never from the source.
         for (String name : List.of(ObjectAttributes.STORAGE_CLASS, ObjectAttributes.REDIRECT)) {
             attributes.remove(name);
             if (sent.containsKey(name)) attributes.put(name, sent.get(name));

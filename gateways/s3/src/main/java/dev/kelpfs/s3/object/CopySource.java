@@ -30,8 +30,9 @@ public final class CopySource {
     }
 
     /**
-     * Parses the percent-encoded form {@code [/]bucket/key}, optionally followed by a version. As on AWS, a plus sign
-     * means a space. Some clients mean a literal plus, so that is the fallback if no object with a space exists.
+     * Parses the percent-encoded copy source {@code [/]bucket/key}, optionally followed by a version. As on AWS, a plus
+     * sign decodes to a space. If no such object exists, the plus sign is taken literally, because some clients do not
+     * escape it.
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception if the header is invalid
      */

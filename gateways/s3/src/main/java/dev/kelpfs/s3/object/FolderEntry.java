@@ -11,21 +11,22 @@ import java.util.Set;
 
 /**
  * A filer directory that is also an object. S3 allows the objects {@code a}, {@code a/} and {@code a/b} to coexist. The
- * directory entry carries the content and attributes of {@code a} or {@code a/}; if both exist, it carries {@code a},
- * and {@code a/} is stored in an attribute. Immutable.
+ * directory entry holds the content and attributes of {@code a} or {@code a/}; if both exist, the entry holds
+ * {@code a}, and {@code a/} is serialized into an attribute. Immutable.
  *
  * <p>Source: docs/protocol/s3.md, Keys that end in a slash.
  *
- * @param directory the directory without the objects
+ * @param directory the bare directory entry, without object data
  * @param object the object without a trailing slash
  * @param marker the object with a trailing slash
  */
 record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> marker) {
-    /** Maximum content size of an object {@code a/} that is stored inline in its entry. */
+    /** Maximum size of a folder marker object, such as {@code a/}, whose content is stored inline in its entry. */
     static final int MAX_CONTENT_BYTES = 4 << 10;
 
     /**
-     * The attribute that holds the object {@code a/}; an empty value means that the directory itself is that object.
+     * The attribute that holds the serialized folder marker object. An empty value means that the directory entry
+     * itself is the marker.
      */
     private static final String MARKER = "Kelp-Folder-Marker";
 

@@ -13,7 +13,7 @@ record KeyLocation(EntryPath bucket, String key) {
     }
 
     /**
-     * Returns the directory that holds the other versions, if any.
+     * Returns the key's versions directory, which may not exist.
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception KeyTooLongError if the name would be too long with the suffix
      */

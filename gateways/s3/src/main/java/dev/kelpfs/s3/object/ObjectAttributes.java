@@ -115,7 +115,10 @@ public final class ObjectAttributes {
         return kept;
     }
 
-    /** Removes {@code aws-chunked}, which is an encoding of the request, not of the object. */
+    /**
+     * Strips {@code aws-chunked} from a {@code Content-Encoding} value, since it applies to the request body, not to
+     * the object.
+     */
     private static String withoutAwsChunked(String encodings) {
         return Arrays.stream(encodings.split(","))
                 .map(String::strip)

@@ -43,7 +43,7 @@ public final class ObjectTree {
     /**
      * Creates the mapping.
      *
-     * @param random keeps the IDs of versions created at the same time distinct
+     * @param random source of the random part of version IDs, which avoids collisions between concurrent writes
      */
     public ObjectTree(FileTree files, InstantSource clock, RandomGenerator random) {
         this.files = files;
@@ -103,9 +103,9 @@ public final class ObjectTree {
     }
 
     /**
-     * Returns the object in an entry that is not a version file.
+     * Extracts the object stored in a regular entry, as opposed to a version file.
      *
-     * @param marker whether its key ends with a slash
+     * @param marker whether to look for the key with a trailing slash
      */
     public static Optional<Entry> at(Entry entry, boolean marker) {
         return PlainObjects.at(entry, marker);
@@ -117,13 +117,17 @@ public final class ObjectTree {
     }
 
     /**
-     * Like {@link #find(ObjectAddress)}, but inside a transaction, before it makes any change. The object stays locked.
+     * Like {@link #find(ObjectAddress)}, but reads within a transaction, which keeps the object locked. Must be called
+     * before the transaction makes any changes.
      */
     public Optional<StoredObject> find(FileTree.Changes changes, ObjectAddress address) throws IOException {
         return find(EntryLookup.in(changes, files), address, "").filter(object -> !object.isDeleteMarker());
     }
 
-    /** Like {@link #find(ObjectAddress, String)}, but inside a transaction, before it makes any change. */
+    /**
+     * Like {@link #find(ObjectAddress, String)}, but reads within a transaction. Must be called before the transaction
+     * makes any changes.
+     */
     public Optional<StoredObject> find(FileTree.Changes changes, ObjectAddress address, String version)
             throws IOException {
         return find(EntryLookup.in(changes, files), address, version);
@@ -139,8 +143,8 @@ public final class ObjectTree {
     }
 
     private Optional<StoredObject> find(EntryLookup entries, ObjectAddress address, String version) throws IOException {
-        // Read the bucket outside the transaction to avoid locking all of it. It cannot change in the meantime, because
-        // a lock on an object also covers its ancestors.
+        // Read the bucket outside the transaction to avoid locking the whole bucket. This is safe because the lock on
+        // an object also prevents changes to its ancestors.
         boolean isValid = !address.bucket().startsWith(".")
                 && !isReserved(address.key())
                 && (version.isEmpty() || VersionId.isValid(version));
@@ -165,7 +169,7 @@ public final class ObjectTree {
     }
 
     /**
-     * Returns the listing view of the latest version, or empty if the object has been deleted.
+     * Returns the latest version with only the attributes that listings need, or empty if the object has been deleted.
      *
      * @param object the unversioned object or the null version
      * @param folder the versions directory

@@ -38,7 +38,8 @@ final class ObjectVersions {
         Optional<VersionFolder> folder = folder(entries, location);
         if (folder.isEmpty()) {
             Optional<StoredObject> only = plain(entries, location);
-            // Outside a transaction, a version may have been added and the null version deleted between the two reads.
+            // Recheck for a race: outside a transaction, a version may have been added and the null version deleted
+            // between the two reads.
             return only.isPresent() || folder(entries, location).isEmpty() ? only : latest(entries, location);
         }
         Optional<StoredObject> named = folder.get().isNullLatest()
@@ -76,7 +77,7 @@ final class ObjectVersions {
     }
 
     /**
-     * Scans for the newest version, for when the directory's pointer is missing or dangling.
+     * Scans for the newest version. Used when the latest-version pointer is missing or dangling.
      *
      * @param except the ID of a version to ignore; empty for none
      */
@@ -88,7 +89,7 @@ final class ObjectVersions {
             StoredObject version = StoredObject.ofVersion(location.key(), entry);
             if (version.versionId().equals(except)) return true;
             if (best[0] == null || version.versionNanos() > best[0].versionNanos()) best[0] = version;
-            // IDs with reversed timestamps are already ordered, and sort after all others.
+            // Stop at the first ID with a reversed timestamp: these are listed newest first, after all other IDs.
             return !VersionId.isReversed(version.versionId());
         });
         Optional<StoredObject> nullCandidate =
@@ -186,7 +187,10 @@ final class ObjectVersions {
                         .build());
     }
 
-    /** Updates the listing summary of a version. Must be called before the version itself is changed. */
+    /**
+     * Updates the summary of the latest version that the versions directory caches for listings. Must be called before
+     * the version itself is changed.
+     */
     void updateSummary(Changes changes, KeyLocation location, StoredObject version, Entry changed) throws IOException {
         if (version.isPlain()) return;
         String name = path(location, version).name();

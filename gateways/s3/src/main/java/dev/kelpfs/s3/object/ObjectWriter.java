@@ -21,7 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Writes objects: first the content, then the entry, in the same transaction that checks the conditions. Thread-safe.
+ * Writes objects by uploading the content and then committing the entry. Preconditions are checked in the same
+ * transaction as the commit. Thread-safe.
  */
 public final class ObjectWriter {
     private final ObjectTree objects;
@@ -115,17 +116,18 @@ public final class ObjectWriter {
     }
 
     /**
-     * Replaces the attributes of an unencrypted object and keeps its content.
+     * Replaces the attributes of an unencrypted object without rewriting its content.
      *
      * @param object the object as previously read
-     * @return the updated object, or empty if the content must be stored again because it has changed since or would be
-     *     shared by two versions
+     * @return the updated object, or empty if the content must be copied, because it has changed since the read or
+     *     would be shared by two versions
      */
     Optional<StoredObject> keepContent(
             String bucket, StoredObject object, String mime, Map<String, ByteString> attributes, Check check)
             throws IOException {
         Entry old = object.entry();
-        // A hard link can share the data, and remote storage or a TTL controls its deletion independently.
+        // Reuse the data only if this entry owns it: hard links share it, and remote storage or a TTL can delete it
+        // independently.
         boolean ownsData = old.getHardLinkId().isEmpty()
                 && !old.hasRemoteEntry()
                 && old.getAttributes().getTtlSec() == 0;

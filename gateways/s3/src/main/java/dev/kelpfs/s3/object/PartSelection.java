@@ -8,8 +8,7 @@ import dev.kelpfs.s3.protocol.S3Error;
 import java.util.List;
 
 /**
- * The part of a multipart object that {@code partNumber} selects. Any other object has a single part that covers all of
- * it.
+ * The part of an object that {@code partNumber} selects. A non-multipart object is treated as a single part.
  *
  * @param count the number of parts; 0 if the object is not multipart
  * @param start the offset of the first byte in the object

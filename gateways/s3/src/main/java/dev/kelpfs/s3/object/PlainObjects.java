@@ -23,9 +23,9 @@ final class PlainObjects {
     }
 
     /**
-     * Returns the object in an entry.
+     * Extracts the object stored in an entry, if any.
      *
-     * @param marker whether its key ends with a slash
+     * @param marker whether to look for the key with a trailing slash
      */
     static Optional<Entry> at(Entry entry, boolean marker) {
         if (!EntryMode.isDirectory(entry)) return marker ? Optional.empty() : Optional.of(entry);

@@ -63,8 +63,8 @@ public final class RenameHandler {
 
     /**
      * Returns the source key from the header, which is a percent-encoded {@code key}, {@code /bucket/key} or
-     * {@code bucket/key}. Ambiguity is resolved in favor of an existing object; plus signs are treated as in a copy
-     * source.
+     * {@code bucket/key}. If the header is ambiguous, picks the interpretation that names an existing object. Plus
+     * signs are handled as in a copy source.
      */
     private String source(S3Call call) throws IOException {
         String sent = call.header(HEADER);
@@ -85,8 +85,8 @@ public final class RenameHandler {
     }
 
     /**
-     * Rejects a directory as the target. The client would expect the object to move into it, which this operation does
-     * not do.
+     * Rejects a directory as the target, since the client would expect the object to be moved into it, which is not
+     * supported.
      */
     private void requireNoDirectory(S3Call call) throws IOException {
         boolean isDirectory = call.key().endsWith("/")

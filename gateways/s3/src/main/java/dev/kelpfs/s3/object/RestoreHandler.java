@@ -10,7 +10,8 @@ import java.util.Set;
 
 /**
  * Handles RestoreObject, which makes an archived object readable. In Kelp, data in every storage class is always
- * readable, so there is nothing to wait for; {@link #HEADER} reports that to clients that check before reading.
+ * readable, so restores complete immediately. The {@link #HEADER} header always reports a finished restore, for clients
+ * that check it before reading.
  */
 public final class RestoreHandler {
     static final String HEADER = "x-amz-restore";

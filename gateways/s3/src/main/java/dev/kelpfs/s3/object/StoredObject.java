@@ -123,7 +123,10 @@ public record StoredObject(String key, Entry entry) {
         return versionId().equals(VersionId.NULL) ? response : describeVersion(response);
     }
 
-    /** Sets the user metadata headers. As in S3, entries that are not valid in a response are only counted. */
+    /**
+     * Sets the user metadata headers. As in S3, entries that are not valid HTTP headers are omitted and counted in
+     * {@code x-amz-missing-meta}.
+     */
     private void describeMetadata(Response response) {
         long missing = 0;
         for (String name : entry.getExtendedMap().keySet()) {

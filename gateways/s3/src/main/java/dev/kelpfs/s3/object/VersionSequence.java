@@ -13,9 +13,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Reads the versions of one object, newest first. Version file names already sort in this order, so a page costs only
- * as much as the versions on it. Only directories with non-reversed timestamps, written by early SeaweedFS releases,
- * are read in full. The null version is not in the directory and is merged in by its timestamp.
+ * Reads the versions of one object, newest first. Version file names already sort in this order, so the cost of a page
+ * is proportional to its size. The exception is directories written by early SeaweedFS releases, whose timestamps are
+ * not reversed; these are read in full and sorted. The null version is stored outside the directory and is merged in by
+ * its timestamp.
  *
  * <p>Not thread-safe.
  */
@@ -28,7 +29,7 @@ final class VersionSequence {
     private final KeyLocation location;
     private final VersionVisitor visitor;
     private final Optional<VersionFolder> folder;
-    /** The null version, until it has been visited. */
+    /** The null version; empty if there is none or it has already been visited. */
     private Optional<StoredObject> nullVersion;
 
     private long nullVersionNanos;

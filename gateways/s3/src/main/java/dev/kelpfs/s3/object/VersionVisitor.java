@@ -1,6 +1,6 @@
 package dev.kelpfs.s3.object;
 
-/** Receives object versions, newest first, until it returns false. */
+/** Callback for object versions, which are passed newest first. Returning false stops the iteration. */
 @FunctionalInterface
 public interface VersionVisitor {
     /**

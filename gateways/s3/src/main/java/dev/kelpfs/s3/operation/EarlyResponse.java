@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The status and headers of a response that may be sent before its operation finishes, because that can take minutes. A
- * handler allows this after all cheap checks, since a later failure can only be reported in an error document, not by
- * status. Thread-safe.
+ * The status and headers of a response that may be sent before a long-running operation finishes. Handlers should allow
+ * this only after all cheap checks, because later failures can no longer change the status and are reported only in the
+ * body. Thread-safe.
  */
 public final class EarlyResponse {
     /** An instance for operations that are never long-running. */

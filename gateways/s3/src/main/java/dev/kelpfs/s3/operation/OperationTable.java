@@ -123,10 +123,10 @@ public final class OperationTable {
     }
 
     /**
-     * Rejects parameters that a write would ignore. For example, a part sent without its upload ID would overwrite the
-     * whole object.
+     * Rejects parameters that a write would otherwise silently ignore. For example, a part sent without its upload ID
+     * would overwrite the whole object.
      *
-     * @throws dev.kelpfs.s3.protocol.S3Exception if a parameter has no effect on a write that creates an object
+     * @throws dev.kelpfs.s3.protocol.S3Exception if an operation that creates an object has an inapplicable parameter
      */
     private static void rejectIgnoredParameters(S3Operation operation, QueryParameters parameters) {
         boolean createsObject = switch (operation) {
@@ -145,8 +145,8 @@ public final class OperationTable {
     }
 
     /**
-     * Resolves a request to listen for events. Signature Version 2 is rejected because it does not cover the parameter,
-     * which a third party could therefore add.
+     * Resolves a ListenBucketNotification request. Signature Version 2 is rejected because it does not sign the
+     * {@code events} parameter, so an attacker could add it to a signed request.
      */
     private static S3Operation listening(S3Operation operation, Request request, QueryParameters parameters) {
         if (operation == S3Operation.LIST_BUCKETS) {

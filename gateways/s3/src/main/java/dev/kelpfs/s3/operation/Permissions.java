@@ -12,7 +12,8 @@ import java.util.Set;
 @FunctionalInterface
 public interface Permissions {
     /**
-     * Canned ACLs that grant access only to the object and bucket owners. Cross-account uploads often need the second.
+     * Canned ACLs that grant access only to the object and bucket owners. Cross-account uploads often require
+     * {@code bucket-owner-full-control}.
      */
     Set<String> OWNER_ONLY_ACLS = Set.of("private", "bucket-owner-full-control");
 
@@ -42,8 +43,8 @@ public interface Permissions {
     }
 
     /**
-     * Checks all permissions that a request needs. Some need several: for example, tagging a new object through a
-     * header requires the same permission as tagging an existing one.
+     * Checks all permissions that a request needs, including those implied by its headers. For example, setting tags on
+     * upload also requires the tagging permission.
      *
      * @param operation the permission for the request itself
      * @param headers the request headers, or the equivalent form fields
@@ -80,9 +81,9 @@ public interface Permissions {
     }
 
     /**
-     * Returns whether the headers specify an ACL.
+     * Returns whether the headers specify an ACL that grants access beyond the owners.
      *
-     * @param harmless canned ACLs that grant no additional access
+     * @param ownerOnlyAcls canned ACLs that grant no additional access
      */
     private static boolean grants(HttpHeaders headers, Set<String> harmless) {
         String canned = headers.get("x-amz-acl", "");

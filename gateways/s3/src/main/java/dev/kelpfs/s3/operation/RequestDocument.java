@@ -9,7 +9,10 @@ import org.jspecify.annotations.Nullable;
 /** A request body as a size-limited document, read lazily and only once. Not thread-safe. */
 public final class RequestDocument {
     private static final int MAX_BYTES = 1 << 20;
-    /** Large enough for 10,000 parts with checksums, or 1,000 maximum-length keys with version IDs. */
+    /**
+     * Maximum body size for multipart completions and batch deletes. Fits 10,000 parts with checksums, or 1,000
+     * maximum-length keys with version IDs.
+     */
     private static final int MAX_LIST_BYTES = 4 << 20;
 
     private final Request request;

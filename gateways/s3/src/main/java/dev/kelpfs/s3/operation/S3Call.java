@@ -14,7 +14,7 @@ import java.io.IOException;
  *
  * @param caller the caller's identity
  * @param isAnonymous whether the request is unsigned and not from a local client with keyless full access
- * @param permissions the caller's permissions; the one for this request has already been checked
+ * @param permissions the caller's permissions; the operation itself has already been authorized
  * @param payload the body's encoding and signing mode
  * @param body the body, for operations that take a document
  * @param early allows the response to start during a long-running operation

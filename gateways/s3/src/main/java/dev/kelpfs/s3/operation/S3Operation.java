@@ -89,7 +89,7 @@ public enum S3Operation {
     GET_OBJECT_LEGAL_HOLD(ActionKind.READ, "GetObjectLegalHold"),
     PUT_OBJECT_LEGAL_HOLD(ActionKind.WRITE, "PutObjectLegalHold"),
 
-    // Permissions that replace the operation's own when the request specifies a version.
+    // Version-specific permissions, required instead of the base operation's when the request specifies a version ID.
     GET_OBJECT_VERSION(GET_OBJECT),
     GET_OBJECT_VERSION_ATTRIBUTES(GET_OBJECT_ATTRIBUTES),
     DELETE_OBJECT_VERSION(DELETE_OBJECT),
@@ -120,7 +120,7 @@ public enum S3Operation {
 
     private final String policyAction;
 
-    /** The operation whose permission this one replaces, or null if this is not a version permission. */
+    /** The base operation of a version-specific permission; null for all other constants. */
     private final @Nullable S3Operation ofLatest;
 
     S3Operation(ActionKind action, String policyAction) {
@@ -152,7 +152,7 @@ public enum S3Operation {
         return ofLatest == null && !PERMISSION_ONLY.contains(this);
     }
 
-    /** Returns the operation that this version permission belongs to, or this for all other constants. */
+    /** Returns the base operation of a version-specific permission, or {@code this} for all other constants. */
     public S3Operation ofLatest() {
         return ofLatest == null ? this : ofLatest;
     }

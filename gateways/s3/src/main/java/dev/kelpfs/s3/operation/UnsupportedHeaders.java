@@ -16,8 +16,8 @@ public final class UnsupportedHeaders {
 
     private static final String COPY = "x-amz-copy-source";
     /**
-     * Copy headers; without a source, they would store an empty object. They are allowed when initiating a multipart
-     * upload, which is how s3cmd copies large objects.
+     * Headers that are only valid in a copy; without a copy source, the request would silently store an empty object.
+     * They are allowed when initiating a multipart upload, which is how s3cmd copies large objects.
      */
     private static final List<String> COPY_HEADERS =
             List.of("x-amz-copy-", "x-amz-metadata-directive", "x-amz-tagging-directive");

@@ -17,10 +17,10 @@ public final class ContinuationToken {
     }
 
     /**
-     * Returns the last name of the previous page.
+     * Decodes a token into the last name of the previous page.
      *
-     * @throws S3Exception InvalidArgument if the token is malformed; resuming at an arbitrary point would make the
-     *     listing look complete
+     * @throws S3Exception InvalidArgument if the token is malformed, since resuming at an arbitrary point could
+     *     silently skip keys
      */
     public static String lastName(String token) {
         try {

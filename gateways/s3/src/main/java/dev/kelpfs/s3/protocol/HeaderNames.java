@@ -5,7 +5,7 @@ import io.netty.util.AsciiString;
 import java.util.Iterator;
 import java.util.Map;
 
-/** Inspects header names without building a set, because several checks do this on every request. Stateless. */
+/** Inspects header names without allocating a set, since this is on the hot path of every request. Stateless. */
 public final class HeaderNames {
     private HeaderNames() {}
 

@@ -14,11 +14,13 @@ import java.util.Set;
 /** Query parameters, decoded once. Unlike in some other servers, a semicolon is not a separator. Immutable. */
 public final class QueryParameters {
     private static final QueryParameters NONE = new QueryParameters(Map.of());
-    /** Up to this many names, pairwise comparison is faster than building a set. */
+    /**
+     * Parameter count up to which duplicates are detected by pairwise comparison, which is faster than building a set.
+     */
     private static final int PAIRWISE_LIMIT = 12;
     /**
-     * The one parameter that may repeat: the events that a client listens to. All of its values take effect, and
-     * policies cannot reference them.
+     * The only parameter that may be repeated: a listener's event types. This is safe because all of its values take
+     * effect and policies cannot reference them.
      */
     private static final String REPEATABLE = "events";
 
@@ -73,7 +75,8 @@ public final class QueryParameters {
         if (values.size() <= PAIRWISE_LIMIT && !mayRepeat()) return;
         Set<String> seen = new HashSet<>();
         values.forEach((name, given) -> {
-            // Signature parameters and header parameters differ only in case.
+            // Keep x-amz- names case-sensitive: they represent headers, and differ from the X-Amz- signature parameters
+            // only in case.
             boolean isFirst = seen.add(name.startsWith("x-amz-") ? name : name.toLowerCase(Locale.ROOT));
             if (isFirst && (given.size() == 1 || name.equals(REPEATABLE))) return;
             throw S3Error.INVALID_ARGUMENT

@@ -161,7 +161,7 @@ public enum S3Error {
     /**
      * Creates an exception with a custom message.
      *
-     * @param message the expected value, the actual value and the remedy
+     * @param message the error message, which should state the expected value, the actual value and the remedy
      */
     public S3Exception failure(String message) {
         return new S3Exception(this, message);

@@ -53,11 +53,11 @@ public final class Subresources {
 
     /** Returns whether a request parameter selects an operation, whether or not that operation exists. */
     public static boolean isSubresource(String name, Request request, QueryParameters parameters) {
-        // Fast path: every presigned URL has six of these.
+        // Fast path for the X-Amz- signature parameters, six of which appear in every presigned URL.
         if (name.startsWith("X-Amz-")) return false;
         String lower = name.toLowerCase(Locale.ROOT);
         if (ORDINARY_PARAMETERS.contains(lower) || ORDINARY_PREFIXES.stream().anyMatch(lower::startsWith)) return false;
-        // Reads may carry unknown parameters that have a value, because subresources have none.
+        // On reads, ignore unknown parameters that have a value; subresources other than uploadId never have one.
         boolean isHarmless = request.isRead() && !parameters.text(name).isEmpty() && !lower.equals("uploadid");
         return !isHarmless && !isHeader(name, parameters);
     }

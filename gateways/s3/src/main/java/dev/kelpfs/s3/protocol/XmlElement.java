@@ -18,8 +18,8 @@ import javax.xml.stream.XMLStreamReader;
 public final class XmlElement {
     private static final int MAX_DEPTH = 16;
     /**
-     * Enough for 10,000 fully described parts. Bounded because an element takes far more memory than its few input
-     * bytes.
+     * Maximum elements per document, which bounds memory use since a parsed element is far larger than its input.
+     * Enough for 10,000 parts with all their fields.
      */
     private static final int MAX_ELEMENTS = 100_000;
 
@@ -47,7 +47,7 @@ public final class XmlElement {
      * Parses a document.
      *
      * @param root the required name of the root element
-     * @throws S3Exception MalformedXML, including for an element that would be ignored
+     * @throws S3Exception MalformedXML if the document is malformed or contains an unknown element
      */
     public static XmlElement parse(byte[] document, String root) {
         try {

@@ -9,7 +9,10 @@ import java.util.Locale;
 /** Creates XML responses. */
 public final class XmlResponses {
     private static final int MILLIS_DIGITS = 3;
-    /** Twice as fast as a pattern-based formatter, which matters because every object in a listing has a timestamp. */
+    /**
+     * Timestamp formatter. Twice as fast as a pattern-based one, which matters because every object in a listing has a
+     * timestamp.
+     */
     private static final DateTimeFormatter TIME =
             new DateTimeFormatterBuilder().appendInstant(MILLIS_DIGITS).toFormatter(Locale.ROOT);
 

@@ -131,7 +131,7 @@ public final class Authorizer {
             if (!isAdminPolicyAccess(operation, caller) && hasPolicies) {
                 String resource =
                         "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key);
-                // Identity policies apply to the caller regardless of its names, so only a bucket policy needs them.
+                // Only bucket policies name principals, so skip resolving them if there is no bucket policy.
                 List<String> principals =
                         policy.isEmpty() ? List.of() : identities.get().principals(caller, isAnonymous);
                 PolicyRequest policyRequest =
@@ -166,16 +166,14 @@ public final class Authorizer {
                                         operation.ofLatest(), entry.orElseThrow(), key, version, caller, keys)
                                 || isGranted(operation.ofLatest(), entry.get(), key, version, caller, false));
             }
-            // Permissions that an operator grants to anonymous callers do not extend to the buckets of separate
-            // accounts either.
+            // Identity policies, including the anonymous identity's, do not grant access to another account's buckets.
             if (bucketResult == Decision.ALLOW || (callerDecision == Decision.ALLOW && !isOtherAccount)) return true;
-            // In a separate account, everyone except the root user has only what policies allow.
+            // In a separate account, only policies can grant access to non-root users.
             if (caller.account().isSeparate()) return false;
             if (!isOtherAccount && caller.isAllowed(operation.action(), bucket, path)) return true;
             // Any authenticated caller may list its own buckets, unless a policy denies it.
             if (operation == S3Operation.LIST_BUCKETS) return !isAnonymous;
-            // A caller that may create the bucket, as checked earlier, will own it and may configure it in the same
-            // request.
+            // Bucket creation was authorized earlier, and the creator may configure its new bucket in the same request.
             boolean isSetUp = operation != S3Operation.CREATE_BUCKET && BUCKET_CREATION_OPERATIONS.contains(operation);
             if (entry.isEmpty()) return isSetUp && !isAnonymous && representsAccount(bucket, caller, keys);
             return (!isAnonymous && isAllowedAsOwner(operation.ofLatest(), entry.get(), key, version, caller, keys))
@@ -239,9 +237,9 @@ public final class Authorizer {
     }
 
     /**
-     * Returns whether the caller may perform an operation as the owner of the bucket or object. This applies only to
-     * identities that represent a whole account: those that may create buckets, and those with no explicit permissions.
-     * Others, such as a write-only identity, gain nothing from ownership.
+     * Returns whether the caller may perform an operation as the owner of the bucket or object. Owner privileges apply
+     * only to identities that represent a whole account, meaning that they may create buckets or have no explicit
+     * permissions. Restricted identities, such as write-only ones, do not get them.
      *
      * @param keys the request's condition keys, because a policy may allow bucket creation conditionally
      */
@@ -290,8 +288,8 @@ public final class Authorizer {
     }
 
     /**
-     * Returns whether an administrator is managing a bucket policy. Administrators and the owner can always do so;
-     * otherwise a deny-all policy could never be removed.
+     * Returns whether an administrator is managing a bucket policy. Administrators and the bucket owner are exempt from
+     * the policy for these operations; otherwise a deny-all policy could never be removed.
      */
     private static boolean isAdminPolicyAccess(S3Operation operation, Identity caller) {
         return caller.isAdministrator() && isPolicyOperation(operation);
@@ -315,8 +313,8 @@ public final class Authorizer {
     }
 
     /**
-     * Returns whether the operation applies to the source of a copy. Other requests may carry the header too, but it is
-     * meaningless there.
+     * Returns whether the permission being checked is for the source of a copy. The copy source header is ignored on
+     * other requests.
      */
     private static boolean isSource(Request request, S3Operation operation) {
         boolean isRead = operation.ofLatest() == S3Operation.GET_OBJECT

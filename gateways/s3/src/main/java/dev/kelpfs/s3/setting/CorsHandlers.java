@@ -20,7 +20,7 @@ public final class CorsHandlers {
     private static final List<String> METHODS = List.of("GET", "HEAD", "PUT", "POST", "DELETE");
 
     private final BucketSettings settings;
-    /** The rules for buckets that have none. */
+    /** Fallback CORS rules for buckets without their own. */
     private final CORSConfiguration defaultRules;
 
     /**
@@ -80,7 +80,7 @@ public final class CorsHandlers {
         return response;
     }
 
-    /** Returns the CORS headers for a response, or none if the origin may not read it. */
+    /** Returns the CORS headers for a response, or an empty map if the origin is not allowed. */
     public Map<String, String> headers(Request request, String bucket) throws IOException {
         String origin = request.header("origin").orElse("");
         if (origin.isEmpty() || bucket.isEmpty()) return Map.of();

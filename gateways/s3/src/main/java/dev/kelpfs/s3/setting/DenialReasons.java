@@ -8,7 +8,7 @@ import dev.kelpfs.identity.policy.PolicyRequest;
 import dev.kelpfs.s3.operation.Permissions.Reasons;
 import java.util.Optional;
 
-/** Explains in words why {@link Authorizer} denied a request. Stateless. */
+/** Builds human-readable explanations of why {@link Authorizer} denied a request. Stateless. */
 final class DenialReasons {
     private DenialReasons() {}
 
@@ -17,7 +17,7 @@ final class DenialReasons {
      *
      * @param bucketPolicy the bucket's policy; empty if it has none
      * @param canReadPolicy whether the caller may read that policy
-     * @param isForeign whether this is cross-account access, which both the caller and the bucket must allow
+     * @param isCrossAccount whether this is cross-account access, which both the caller and the bucket must allow
      */
     static Reasons of(
             Identity caller,
@@ -28,7 +28,7 @@ final class DenialReasons {
         Optional<Reason> own = caller.explain(request).filter(reason -> reason.decision() == Decision.DENY);
         if (own.isPresent()) {
             String full = " with an explicit deny: " + own.get();
-            // Users may read their own policies, but a role's can belong to another account.
+            // Show the denying statement only to users: a role's policies may belong to another account.
             return new Reasons(
                     full,
                     caller.principal().isUser() ? full : " with an explicit deny in one of the session's policies");

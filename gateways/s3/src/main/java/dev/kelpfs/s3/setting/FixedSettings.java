@@ -9,7 +9,10 @@ import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.s3.protocol.XmlWriter;
 import java.io.IOException;
 
-/** Default responses for settings that cannot be changed yet, because many tools read all settings. Thread-safe. */
+/**
+ * Stub handlers for bucket settings that cannot be changed yet. They return defaults because many tools read every
+ * setting. Thread-safe.
+ */
 public final class FixedSettings {
     private final BucketSettings settings;
 
@@ -42,7 +45,8 @@ public final class FixedSettings {
     }
 
     /**
-     * Returns a handler for a setting that a bucket can have several of, by ID, but has none.
+     * Returns a handler for a list-valued setting, such as inventory configurations, that always responds with an empty
+     * list.
      *
      * @param root the root element of the list
      */

@@ -33,10 +33,10 @@ final class RequestKeys {
     private static final String EXISTING_TAG = "s3:existingobjecttag/";
     private static final DateTimeFormatter SIGNED = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT);
     private static final String REQUEST_TAG = "s3:requestobjecttag/";
-    /** A tag on the object or on its bucket. */
+    /** Prefix of the condition keys that match a tag on the object or its bucket. */
     private static final String RESOURCE_TAG = "s3:resourcetag/";
 
-    /** The {@code s3:} keys that a request can have. */
+    /** The supported {@code s3:} condition keys. */
     private static final Set<String> KNOWN = Set.of(
             "s3:authtype",
             "s3:signatureversion",
@@ -53,7 +53,10 @@ final class RequestKeys {
             "s3:object-lock-retain-until-date",
             "s3:object-lock-legal-hold",
             "s3:object-lock-remaining-retention-days");
-    /** Access point keys, which no request has because access points are not supported. */
+    /**
+     * Access point condition keys. They are accepted in policies but never set, because access points are not
+     * supported.
+     */
     private static final Set<String> ACCESS_POINT_KEYS = Set.of(
             "s3:dataaccesspointarn",
             "s3:dataaccesspointaccount",
@@ -150,8 +153,7 @@ final class RequestKeys {
     /**
      * Validates a condition key.
      *
-     * @throws IllegalArgumentException if no request can ever have this key, which would make a condition on it
-     *     meaningless
+     * @throws IllegalArgumentException if the key is unknown and so could never be set
      */
     static void requireKnown(String key) {
         boolean isKnown = key.startsWith("aws:")
@@ -265,7 +267,10 @@ final class RequestKeys {
         }
     }
 
-    /** Condition keys are passed in lower case, so tags are compared case-insensitively. */
+    /**
+     * Returns the values of a tag. The name is matched case-insensitively, because condition keys are passed in lower
+     * case.
+     */
     private static List<String> value(Map<String, String> tags, String name) {
         List<String> values = new ArrayList<>();
         tags.forEach((key, value) -> {

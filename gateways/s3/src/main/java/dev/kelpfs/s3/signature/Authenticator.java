@@ -150,7 +150,7 @@ public final class Authenticator {
             String text = canonical.text(
                     UriEncoding.encode(request.path(), true),
                     request.header("host").orElse(""));
-            // Client developers can debug a mismatch by comparing these with their own values.
+            // Include the computed values so that client developers can debug the mismatch.
             throw S3Error.SIGNATURE_DOES_NOT_MATCH
                     .failure()
                     .with("AWSAccessKeyId", signed.scope().accessKeyId())
@@ -231,8 +231,8 @@ public final class Authenticator {
     }
 
     /**
-     * Requires every header that affects the request to be signed, because a third party could otherwise add it to a
-     * request or presigned URL.
+     * Requires all headers that affect the request to be signed, so that an attacker cannot add one to a signed request
+     * or presigned URL.
      */
     private static void requireSignedHeaders(Request request, V4Signature signed) {
         if (!signed.headers().contains("host")) throw S3Error.ACCESS_DENIED.failure("the host header must be signed");

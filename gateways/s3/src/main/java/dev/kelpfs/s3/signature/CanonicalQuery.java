@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CanonicalQuery {
     private static final String SIGNATURE = "X-Amz-Signature";
-    /** Hex digits in value order; clients use uppercase. */
+    /** Uppercase hex digits, as required in canonical percent-encoding. */
     private static final String HEX = "0123456789ABCDEF";
 
     private static final int ESCAPE = 3;
@@ -63,8 +63,8 @@ final class CanonicalQuery {
     }
 
     /**
-     * Returns the received query if it is already canonical, as it nearly always is, or null if it must be built.
-     * Building costs ten times as much.
+     * Returns the received query without its signature if it is already canonical, or null otherwise. This fast path
+     * nearly always applies and is ten times cheaper than rebuilding the query.
      */
     static @Nullable String asSent(String rawQuery) {
         if (rawQuery.isEmpty()) return rawQuery;

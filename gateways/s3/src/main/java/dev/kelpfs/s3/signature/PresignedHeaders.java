@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * <p>Source: docs/protocol/s3.md, Signatures.
  */
 public final class PresignedHeaders {
-    /** Headers that describe one particular transfer, and are not restored. */
+    /** Headers that apply only to a particular transfer and are therefore not restored. */
     private static final List<String> TRANSFER_HEADERS = List.of(
             "x-amz-checksum-",
             "x-amz-content-sha256",
@@ -28,7 +28,10 @@ public final class PresignedHeaders {
             "x-amz-trailer",
             "x-amz-user-agent");
 
-    /** Checksums of empty content. The JavaScript SDK signs one because it does not know the body. */
+    /**
+     * Checksums of empty content, which are ignored. The JavaScript SDK adds one to presigned URLs because the body is
+     * unknown at signing time.
+     */
     private static final Set<String> EMPTY_CHECKSUMS = Set.of(
             "AAAAAA==", "AAAAAAAAAAA=", "2jmj7l5rSw0yVb/vlWAYkK/YBwk=", "47DEQpj8HBSa+/TImW+5JCeuQeRkm5NMpJWZG3hSuFU=");
 
@@ -62,7 +65,7 @@ public final class PresignedHeaders {
     }
 
     private static boolean isAmzHeader(String name, String value) {
-        // The signature's own parameters start with an uppercase letter.
+        // Match case-sensitively to exclude the X-Amz- signature parameters.
         if (!name.startsWith("x-amz-")) return false;
         return CHECKSUM.matcher(name).matches()
                 ? !EMPTY_CHECKSUMS.contains(value)

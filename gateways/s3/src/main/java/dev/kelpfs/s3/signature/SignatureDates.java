@@ -18,7 +18,7 @@ import java.util.Optional;
  * <p>Source: RFC 9110, 5.6.7; https://docs.aws.amazon.com/AmazonS3/latest/API/RESTAuthentication.html.
  */
 final class SignatureDates {
-    /** Obsolete HTTP formats. Neither has a parsed zone; both are UTC. */
+    /** Obsolete HTTP date formats (RFC 850 and asctime). Both are interpreted as UTC. */
     private static final List<DateTimeFormatter> OBSOLETE_FORMATS = List.of(
             DateTimeFormatter.ofPattern("EEEE, dd-MMM-yy HH:mm:ss 'GMT'", Locale.ENGLISH),
             DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ENGLISH));

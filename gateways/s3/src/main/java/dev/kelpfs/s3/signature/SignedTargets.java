@@ -11,9 +11,9 @@ import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
- * The hosts and paths that a client may have signed for a request. Proxies rewrite both and report that in headers. Any
- * accepted combination must denote the bucket and key that the request acts on; otherwise a header could redirect a
- * signed URL to another object. Immutable.
+ * The candidate hosts and paths that a client may have signed. Proxies can rewrite both and pass the originals in
+ * forwarding headers. Every accepted candidate must resolve to the request's own bucket and key; otherwise a forged
+ * header could redirect a signed URL to another object. Immutable.
  *
  * <p>Source: docs/protocol/s3.md, Behind a proxy.
  *
@@ -31,7 +31,7 @@ public record SignedTargets(String signedHost, BucketHosts buckets, Predicate<St
         String host = request.header("host").orElse("");
         BiPredicate<String, String> matches =
                 (name, path) -> buckets.bucket(name).equals(buckets.bucket(request)) && isSigned.test(name, path);
-        // The common case.
+        // Fast path: the host and path were not rewritten.
         String encoded = UriEncoding.encode(request.path(), true);
         if (matches.test(host, encoded)) return true;
         // Clients differ in how they encode the path before signing. Accept both forms, since they decode to the same

@@ -31,7 +31,7 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
     private static final String KEY_ID = "AWSAccessKeyId";
     private static final String AMAZON = "x-amz-";
     private static final long MAX_EPOCH_SECOND = Instant.MAX.getEpochSecond();
-    /** The parameters that SDKs sign. */
+    /** Query parameters that SDKs include in the string to sign. */
     private static final Set<String> SUBRESOURCES = Set.of(
             "accelerate",
             "acl",
@@ -168,8 +168,8 @@ record V2Signature(String accessKeyId, String signature, String date, Instant ti
     }
 
     /**
-     * Returns the subresource part of the string to sign. Everything that selects an operation must be signed; SDKs
-     * that omit some of it must use Version 4 for those operations.
+     * Returns the subresource part of the string to sign. It includes every parameter that selects an operation, so
+     * SDKs that leave one unsigned must use Signature Version 4 for that operation.
      */
     private static String subresources(Request request, QueryParameters parameters) {
         StringBuilder text = new StringBuilder();

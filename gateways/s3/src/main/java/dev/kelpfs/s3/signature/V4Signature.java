@@ -145,8 +145,8 @@ record V4Signature(
     }
 
     /**
-     * Parses digits by hand: every request needs this, and a formatter would take as long as the rest of the
-     * verification.
+     * Parses a range of digits in the timestamp. Hand-written because a {@link DateTimeFormatter} would double the
+     * verification time of every request.
      */
     private int number(int from, int to) {
         int number = 0;

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Caches a bucket's entry for the duration of a request. Authorization, encryption, quotas and more all need it, and
- * for a standalone gateway every read is a call to the filer.
+ * Caches a bucket's entry for the duration of a request. Authorization, encryption and quota checks all read the entry,
+ * and on a standalone gateway each read would be a call to the filer.
  *
  * <p>A transaction rereads the entry once, after locking the bucket. Settings that govern the change itself, such as
  * versioning, are therefore never stale.

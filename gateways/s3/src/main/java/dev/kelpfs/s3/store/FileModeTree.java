@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Overrides the default permissions of new files in buckets, for applications that read them through a mount. */
 public final class FileModeTree extends ForwardingFileTree {
-    /** The gateway's default file permissions. Files with any other mode got it from elsewhere, and keep it. */
+    /** The gateway's default file permissions. Only files with exactly this mode are overridden. */
     public static final int DEFAULT_MODE = 0660;
 
     private final int permissions;

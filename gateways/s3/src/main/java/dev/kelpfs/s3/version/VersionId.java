@@ -14,7 +14,7 @@ public final class VersionId {
     /** The ID of a version written while versioning was off or suspended. */
     public static final String NULL = "null";
 
-    /** Until the year 2116, plain timestamps are below this value and reversed ones are above it. */
+    /** Threshold that separates plain timestamps (below) from reversed ones (above). Valid until the year 2116. */
     private static final long FIRST_REVERSED = 0x4000000000000000L;
 
     private static final int TIME_DIGITS = 16;

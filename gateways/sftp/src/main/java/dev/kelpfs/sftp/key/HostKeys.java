@@ -56,8 +56,8 @@ public final class HostKeys {
     }
 
     /**
-     * Returns the keys that the filer stores for all servers, creating them on first startup. Each line holds the
-     * algorithm and the encoded private and public keys in Base64.
+     * Returns the host keys shared by all servers, which are stored in the filer and created on first startup. Each
+     * line of the file holds the algorithm and the Base64-encoded private and public keys.
      */
     public static List<KeyPair> stored(FileTree files, InstantSource clock) throws IOException {
         try {
@@ -80,7 +80,7 @@ public final class HostKeys {
 
     private static Entry create(FileTree files, long now) throws IOException, GeneralSecurityException {
         StringBuilder text = new StringBuilder();
-        // Some clients support only EC keys.
+        // Also generate an EC key, because some clients do not support Ed25519.
         for (String algorithm : List.of("Ed25519", "EC")) {
             KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
             text.append(algorithm)
@@ -101,7 +101,7 @@ public final class HostKeys {
                         .setFileSize(text.length()))
                 .build();
         return files.change(List.of(FILE), changes -> {
-            // Another server may have created it concurrently.
+            // Another server may have created the key file concurrently.
             Optional<Entry> other = changes.find(FILE);
             if (other.isPresent()) return other.get();
             changes.put(FILE, created);

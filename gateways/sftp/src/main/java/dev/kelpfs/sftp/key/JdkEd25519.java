@@ -82,8 +82,8 @@ final class JdkEd25519 implements EdDSASupport<EdECPublicKey, EdECPrivateKey> {
     }
 
     /**
-     * Derives the public key. The JDK computes one only when generating a pair, so the known private key is supplied as
-     * its random input.
+     * Derives the public key from a private key. The JDK does this only during key pair generation, so the private key
+     * is fed to the generator as its random seed.
      */
     @Override
     public EdECPublicKey recoverEDDSAPublicKey(PrivateKey key) throws GeneralSecurityException {

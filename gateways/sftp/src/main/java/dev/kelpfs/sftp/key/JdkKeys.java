@@ -15,7 +15,10 @@ public final class JdkKeys extends AbstractSecurityProviderRegistrar {
         super(SecurityUtils.EDDSA);
     }
 
-    /** Registers the provider. Must run before any other library class is used, because they check only once. */
+    /**
+     * Registers the provider. Must run before any other SSH library class is used, because the library detects Ed25519
+     * support only once.
+     */
     public static void register() {
         if (!SecurityUtils.isProviderRegistered(SecurityUtils.EDDSA))
             SecurityUtils.registerSecurityProvider(new JdkKeys());
@@ -31,7 +34,10 @@ public final class JdkKeys extends AbstractSecurityProviderRegistrar {
         return getSecurityProvider() != null;
     }
 
-    /** The library discovers everything else automatically. */
+    /**
+     * Returns no entities: this registrar only adds EdDSA, and the SSH library finds the other algorithms
+     * automatically.
+     */
     @Override
     public String getDefaultSecurityEntitySupportValue(Class<?> entityType) {
         return "";

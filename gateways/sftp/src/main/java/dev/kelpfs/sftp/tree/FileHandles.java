@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The open files of a session. All of its handles to one file share the written data. An upload that the client does
- * not complete never becomes the file; the received data is saved next to it with a {@code .part} suffix. Thread-safe.
+ * The open files of a session. All handles to the same file share its buffered writes. An incomplete upload is not
+ * committed under its own name; the received data is saved with a {@code .part} suffix instead. Thread-safe.
  */
 final class FileHandles {
     private static final Logger LOG = LoggerFactory.getLogger(FileHandles.class);
@@ -32,7 +32,7 @@ final class FileHandles {
     private final Set<Handle> handles = new HashSet<>();
     private boolean isInterrupted;
 
-    /** Opens the file if the session does not already have this path open. */
+    /** Callback that opens a file; only invoked if the session does not already have it open. */
     @FunctionalInterface
     interface Opener {
         OpenFile open() throws IOException;
@@ -95,8 +95,8 @@ final class FileHandles {
     synchronized Handle open(EntryPath path, boolean writes, Opener opener) throws IOException {
         Shared shared = byPath.get(path);
         if (shared != null && !shared.file.isChanged()) {
-            // Another client may have changed, replaced or deleted it since this session opened it. Existing readers
-            // keep the old content.
+            // Another client may have changed, replaced or deleted the file since this session opened it. Existing
+            // readers keep the old content.
             Optional<Entry> now = files.find(path);
             if (now.isPresent() && (shared.writers > 0 || shared.file.isAt(now.get()))) {
                 shared.file.refresh(now.get());
@@ -118,7 +118,7 @@ final class FileHandles {
 
     /**
      * Closes a handle at the client's request. Does nothing after {@link #interrupt}, because {@link #close()} then
-     * handles all of them.
+     * cleans up all handles.
      */
     private synchronized void closeByClient(Handle handle, boolean isComplete) throws IOException {
         if (!isInterrupted) close(handle, isComplete);
@@ -134,11 +134,11 @@ final class FileHandles {
             if (handle.writes && isComplete) handle.commit();
             else if (isLast && shared.file.isChanged() && !shared.isDeleted) savePartialUpload(shared);
         } catch (IOException failed) {
-            // Log it, because some clients ignore the response to a close.
+            // Also log the failure, because some clients ignore the response to a close.
             LOG.warn("failed to store the writes to {}: {}", shared.file.path(), failed.getMessage());
             throw failed;
         } finally {
-            // If another handle remains, it retries with the data from all handles.
+            // Keep the data while other handles are open, so that closing them can retry the commit.
             if (isLast) shared.file.discard();
         }
     }
@@ -210,7 +210,7 @@ final class FileHandles {
         void run() throws IOException;
     }
 
-    /** Deletes a file or directory. None of its pending writes are stored during or after the deletion. */
+    /** Deletes a file or directory and discards its pending writes. */
     synchronized void delete(EntryPath path, Change deletion) throws IOException {
         deletion.run();
         deleted(path);
@@ -223,7 +223,7 @@ final class FileHandles {
                         each.getKey().isBelow(directory) && each.getValue().file.isChanged());
     }
 
-    /** Moves a file or directory, replacing the target if it exists. Neither is committed during the move. */
+    /** Moves a file or directory, replacing the target if it exists. Commits are blocked during the move. */
     synchronized void move(EntryPath from, EntryPath to, Change move) throws IOException {
         move.run();
         deleted(to);
@@ -256,9 +256,9 @@ final class FileHandles {
     }
 
     /**
-     * Ignores the client from now on.
+     * Marks the session as interrupted, after which close requests from the client are ignored.
      *
-     * @return whether it left files open, in which case {@link #close()} must be called
+     * @return whether the client left files open, in which case {@link #close()} must be called
      */
     synchronized boolean interrupt() {
         boolean isFirst = !isInterrupted;

@@ -162,7 +162,8 @@ public final class SessionFiles {
         EntryPath at = resolved.path();
         boolean writes = options.contains(StandardOpenOption.WRITE) || options.contains(StandardOpenOption.APPEND);
         require(writes ? Use.WRITE : Use.READ, at);
-        // A write-only user may upload with a client that opens files read-write, but gets a write-only handle.
+        // Some clients open uploads as read-write. Give write-only users a write-only handle instead of denying the
+        // open.
         boolean reads = !writes
                 || (options.contains(StandardOpenOption.READ)
                         && user.permissions().allow(Use.READ, at));
@@ -330,7 +331,7 @@ public final class SessionFiles {
         if (source.entry().isEmpty()) throw new NoSuchFileException(userPath(path));
         if (!replaces && target.entry().isPresent()) throw new FileAlreadyExistsException(userPath(newPath));
         requireDirectory(target);
-        // Clients rename a file right after writing it, before the server has received the close.
+        // Commit first: clients may send a rename before the close of the file that they just wrote.
         open.commitBelow(from);
         open.move(
                 from,
@@ -366,9 +367,10 @@ public final class SessionFiles {
     }
 
     /**
-     * Ends the session. Any file that the client left open is an interrupted upload.
+     * Ends the session. Files that the client left open are treated as interrupted uploads.
      *
-     * @param threads saves the partial uploads, because the library interrupts the thread of an ending session
+     * @param threads the executor that saves partial uploads; needed because the SSH library interrupts the session's
+     *     own thread
      */
     public void end(Executor threads) {
         if (open.interrupt()) threads.execute(open::close);

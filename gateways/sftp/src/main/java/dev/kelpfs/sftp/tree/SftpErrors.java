@@ -24,7 +24,7 @@ public final class SftpErrors {
         return failure;
     }
 
-    /** Returns whether the message fully explains the failure. If not, the server's error must be logged. */
+    /** Returns whether a failure's message is self-explanatory. If not, its cause must be logged on the server. */
     public static boolean isExplained(Throwable failure) {
         return failure instanceof FileSystemException && failure.getCause() == null;
     }

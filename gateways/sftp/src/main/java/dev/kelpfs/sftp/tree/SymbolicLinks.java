@@ -26,7 +26,7 @@ record SymbolicLinks(EntryPath home, Lookup lookup) {
     /**
      * The result of resolving a path.
      *
-     * @param path the path without links; nonexistent components keep their names
+     * @param path the path with all links resolved; nonexistent components are kept as they are
      * @param hasDirectory whether the parent directory exists
      */
     record ResolvedPath(EntryPath path, Optional<Entry> entry, boolean hasDirectory) {}

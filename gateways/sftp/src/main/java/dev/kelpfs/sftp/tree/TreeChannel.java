@@ -34,7 +34,7 @@ public final class TreeChannel implements SeekableByteChannel {
         byte[] bytes = target.hasArray() ? target.array() : new byte[target.remaining()];
         int from = target.hasArray() ? target.arrayOffset() + target.position() : 0;
         int count = 0;
-        // Clients treat a short read as the end of the file.
+        // Fill the whole buffer, because clients treat a short read as the end of the file.
         while (count < target.remaining()) {
             int got = handle.file().read(bytes, from + count, target.remaining() - count, position + count);
             if (got < 0) break;

@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 import org.apache.sshd.common.file.util.BaseFileSystem;
 import org.jspecify.annotations.Nullable;
 
-/** A session's files, as the file system that the SSH library expects. */
+/** Adapts a session's files to the {@code java.nio.file} file system interface that the SSH library expects. */
 public final class TreeFileSystem extends BaseFileSystem<TreePath> {
     private final SessionFiles files;
     private final Executor threads;
@@ -54,7 +54,7 @@ public final class TreeFileSystem extends BaseFileSystem<TreePath> {
         return TreeProvider.attributes(path, TreeProvider.follows(options)).byName();
     }
 
-    /** Ends the session. Any file that the client left open is an interrupted upload. */
+    /** Ends the session. Files that the client left open are treated as interrupted uploads. */
     @Override
     public void close() {
         isOpen = false;

@@ -126,7 +126,7 @@ final class TreeProvider extends FileSystemProvider {
         files(path).delete(((TreePath) path).entryPath());
     }
 
-    /** Copies a single file, or creates an empty directory if the source is one. */
+    /** Copies a single file. If the source is a directory, creates an empty directory instead. */
     @Override
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
         if (attributes(source, true).isDirectory()) {

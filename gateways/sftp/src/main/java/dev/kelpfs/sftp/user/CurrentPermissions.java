@@ -5,10 +5,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A user's current permissions, looked up on every check. A session can last for days, and a revoked key or permission
- * must take effect before it ends.
+ * A user's current permissions, looked up on every check so that revoking a key or permission also affects long-running
+ * sessions.
  *
- * @param now supplies the permissions, or empty if the user no longer exists
+ * @param supplier supplies the permissions, or empty if the user no longer exists
  */
 record CurrentPermissions(Supplier<Optional<FilePermissions>> now) implements FilePermissions {
     @Override

@@ -26,8 +26,8 @@ public interface FilePermissions {
     }
 
     /**
-     * Returns whether content may be moved or linked to a new path. Content that the user cannot read must not end up
-     * where the user can.
+     * Returns whether a file may be moved or linked to a new path. This prevents users from gaining read access by
+     * moving an unreadable file to a readable location.
      */
     default boolean allowNewPath(EntryPath from, EntryPath to) {
         return !allow(Use.READ, to) || allowTree(Use.READ, from);

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A user's permissions by directory; the deepest matching directory applies. A user with none configured may access
- * everything except the directories that contain keys. Immutable.
+ * A user's permissions by directory; the deepest matching directory applies. A user with no configured permissions may
+ * access everything except directories that hold secrets. Immutable.
  *
  * <p>Source: docs/sftp.md, Users.
  */

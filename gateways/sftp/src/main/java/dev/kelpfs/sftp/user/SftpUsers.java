@@ -122,7 +122,7 @@ public final class SftpUsers {
         if (stored.isEmpty()) return false;
         if (!stored.matches("\\$2[aby]\\$[0-9]{2}\\$.{53}"))
             return MessageDigest.isEqual(stored.getBytes(UTF_8), given.getBytes(UTF_8));
-        // The letter identifies the implementation that produced the hash; the algorithm is the same.
+        // Normalize the bcrypt prefix: $2a, $2b and $2y all denote the same algorithm.
         String hash = "$2a" + stored.substring(3);
         return MessageDigest.isEqual(
                 hash.getBytes(UTF_8), BCrypt.hashpw(given, hash).getBytes(UTF_8));
@@ -131,7 +131,7 @@ public final class SftpUsers {
     /**
      * Authenticates a user by public key.
      *
-     * @param key a key whose private half the client has proven that it holds
+     * @param key the client's public key; the SSH library has already verified possession of the private key
      */
     public Optional<SftpUser> byKey(String name, PublicKey key) {
         return file.find(name)

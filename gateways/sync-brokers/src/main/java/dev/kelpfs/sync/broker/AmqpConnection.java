@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes to an AMQP 0-9-1 exchange and waits for the publisher confirm. Messages are sent as mandatory, because
- * brokers also confirm unroutable messages, but return them first.
+ * Publishes to an AMQP 0-9-1 exchange and waits for the publisher confirm. Sets the mandatory flag to detect unroutable
+ * messages, which the broker would otherwise confirm and drop.
  */
 final class AmqpConnection implements BrokerConnection {
     private static final int CONFIRM_MILLIS = (int) Duration.ofSeconds(15).toMillis();

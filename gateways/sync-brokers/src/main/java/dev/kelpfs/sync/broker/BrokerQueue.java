@@ -18,12 +18,15 @@ import java.util.concurrent.TimeoutException;
  * failure, since another broker in the cluster may be healthy. Thread-safe.
  */
 final class BrokerQueue implements MessageQueue {
-    /** This plus the confirm timeout must stay under one minute, after which another gateway may start sending. */
+    /**
+     * Connect timeout. Together with the confirm timeout, it must stay under one minute, after which another gateway
+     * may take over delivery.
+     */
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(20);
 
     private final String hosts;
     private final Connector connector;
-    /** So is the next field. */
+    /** The shared connection, or the pending or failed attempt to open it. */
     @GuardedBy("this")
     private CompletableFuture<BrokerConnection> connection =
             CompletableFuture.failedFuture(new IOException("not connected yet"));
@@ -54,8 +57,8 @@ final class BrokerQueue implements MessageQueue {
             try {
                 open.send(json.getBytes(StandardCharsets.UTF_8));
             } catch (IOException | RuntimeException failed) {
-                // Client libraries do not close cleanly on an interrupted thread. The thread that interrupts the
-                // senders closes the queue.
+                // If interrupted, leave closing to the interrupting thread: client libraries do not close cleanly on an
+                // interrupted thread.
                 if (!Thread.currentThread().isInterrupted()) open.close();
                 throw failed;
             }
@@ -98,7 +101,7 @@ final class BrokerQueue implements MessageQueue {
         }
     }
 
-    /** Closes the connection. One that is still being opened is closed as soon as it is established. */
+    /** Closes the connection. If it is still being opened, it is closed as soon as it is established. */
     @Override
     public synchronized void close() {
         isClosed = true;

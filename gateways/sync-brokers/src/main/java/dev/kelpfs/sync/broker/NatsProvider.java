@@ -42,8 +42,8 @@ public final class NatsProvider implements MessageQueueProvider {
                 .servers(hosts.stream().map(host -> "nats://" + host).toArray(String[]::new))
                 .connectionName("kelp")
                 .connectionTimeout(CONNECT_TIMEOUT)
-                // BrokerQueue handles reconnection. Discovered servers are ignored because no operator has allowed
-                // them.
+                // BrokerQueue handles reconnection. Ignore discovered servers so that only operator-configured hosts
+                // are contacted.
                 .noReconnect()
                 .ignoreDiscoveredServers();
         tls.ifPresent(context -> options.sslContext(context)

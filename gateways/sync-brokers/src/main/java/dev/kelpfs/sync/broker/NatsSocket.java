@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * the client instantiates it by name.
  */
 public final class NatsSocket extends SocketDataPort {
-    /** Set before any other method is called. */
+    /** Initialized by {@link #afterConstruct}, before any other method is called. */
     private @Nullable SSLContext context;
 
     @Override

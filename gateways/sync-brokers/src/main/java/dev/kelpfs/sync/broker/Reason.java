@@ -4,7 +4,7 @@ package dev.kelpfs.sync.broker;
 final class Reason {
     private Reason() {}
 
-    /** Returns the innermost message, because libraries wrap the informative one. */
+    /** Returns the message of the innermost cause, which is usually the most informative. */
     static String of(Throwable failure) {
         String message = failure.toString();
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {

@@ -40,8 +40,9 @@ public final class KafkaProvider implements QueueProvider {
     }
 
     /**
-     * Creates a Kafka client with this module's class loader as the context class loader. The client loads its classes
-     * through that loader, and the main application's does not have them. The client's threads inherit it.
+     * Creates a Kafka client with this module's class loader as the context class loader. Kafka loads classes through
+     * the context class loader, and the application's loader cannot see them. The client's threads inherit this
+     * setting.
      */
     static <T> T withModuleClassLoader(Supplier<T> client) {
         Thread thread = Thread.currentThread();

@@ -33,7 +33,7 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
 
     private final String topic;
     private final Map<String, Object> settings;
-    /** Created on the first send, because a broker whose name does not resolve at startup may appear later. */
+    /** Created lazily on the first send, because broker host names may not resolve yet at startup. */
     private @Nullable KafkaProducer<String, byte[]> producer;
 
     /**

@@ -50,8 +50,8 @@ final class KafkaSource implements ChangeQueue {
         all.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "earliest");
         all.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
         all.put(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MAX_CHANGES);
-        // Processing blocks while the target is down. Without this, the group would rebalance and another process would
-        // get the same changes.
+        // Disable the poll timeout: processing blocks while the target is down, and a rebalance would deliver the same
+        // changes to another consumer.
         all.put(ConsumerConfig.MAX_POLL_INTERVAL_MS_CONFIG, Integer.MAX_VALUE);
         this.topic = topic;
         this.consumer = new KafkaConsumer<>(all, new StringDeserializer(), new ByteArrayDeserializer());
@@ -97,7 +97,7 @@ final class KafkaSource implements ChangeQueue {
                         .build());
             }
         } catch (InvalidProtocolBufferException other) {
-            // Another producer also writes to this topic.
+            // Not a filer event; probably written by another producer. Logged below.
         }
         LOG.warn(
                 "{}: the message at offset {} of partition {} is not a file change",

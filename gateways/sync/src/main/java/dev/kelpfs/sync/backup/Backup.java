@@ -36,11 +36,10 @@ public final class Backup implements AutoCloseable {
      * @param excluded absolute paths of directories whose contents are skipped
      * @param isExcluded tests whether a path under the directory is skipped
      * @param appliesDeletions whether deletions on the filer are applied to the sink
-     * @param zone if present, files are stored by the date of their last change in this time zone
+     * @param zone if present, files are grouped by the date of their last change in this time zone
      * @param bytesPerSecond the copy rate limit; 0 for none
      * @param from the time from which to apply changes, overriding the stored offset
-     * @param startsFresh whether to back up into an empty directory even though the filer has a record of a backup at
-     *     that path
+     * @param startsFresh whether to run a full backup into an empty directory, ignoring any saved checkpoint
      */
     public record Options(
             String directory,
@@ -105,7 +104,7 @@ public final class Backup implements AutoCloseable {
         sink.check();
         Scope scope = scope(filer, options);
         OffsetStore failures = new OffsetStore(filer, ByteString.copyFromUtf8("replicate." + sink.address()));
-        // A message may be old and its data already deleted, so always copy the current file.
+        // Always copy the file's current state, because a queued message may refer to data that has since been deleted.
         BackupTarget target = target(filer, scope, sink, options, Long.MAX_VALUE, ticker);
         return QueueFollower.start(queue, filer, target, sink.address(), scope, failures, PARALLEL, ticker);
     }
@@ -143,9 +142,8 @@ public final class Backup implements AutoCloseable {
     }
 
     /**
-     * Returns the offset key for a sink address. SeaweedFS instead uses one key for all backups into directories of the
-     * same name, even in different buckets, so a second backup there starts at the first one's position and misses all
-     * earlier files.
+     * Returns the offset key for a sink, which includes its full address. SeaweedFS keys only on the directory name, so
+     * backups to the same directory in different buckets share an offset and the second one misses earlier files.
      */
     static ByteString offsetKey(String directory, Sink sink) {
         return ByteString.copyFromUtf8("backup." + directory + " " + sink.address());

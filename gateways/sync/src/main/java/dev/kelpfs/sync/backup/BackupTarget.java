@@ -31,7 +31,8 @@ final class BackupTarget implements ChangeTarget {
     /**
      * Creates a target.
      *
-     * @param startNanos the startup time; a change older than this may already have been applied, along with later ones
+     * @param startNanos the startup time; older changes are treated as replays that may already have been applied and
+     *     superseded
      */
     BackupTarget(
             FilerClient source,
@@ -71,10 +72,10 @@ final class BackupTarget implements ChangeTarget {
     }
 
     /**
-     * Copies the current state of a versioned object. Changes to its versions can arrive in any order, so each one
-     * triggers this.
+     * Copies the current state of a versioned object. Called for every change to its versions, since those changes can
+     * arrive in any order.
      *
-     * @param isFirstCopy whether the sink may already have it
+     * @param isFirstCopy whether this is part of the initial copy, which skips objects that the sink already has
      */
     private void putLatest(String object, boolean isFirstCopy) throws IOException {
         synchronized (objectLocks[Math.floorMod(object.hashCode(), objectLocks.length)]) {
@@ -98,7 +99,7 @@ final class BackupTarget implements ChangeTarget {
         if (!appliesDeletions || change.before().isEmpty()) return;
         Located before = change.before().get();
         boolean isRemoved = change.after().isEmpty() || change.isRename();
-        // The file was deleted, but the directory of the same name still has entries.
+        // A directory that doubled as a file has lost its content but still has children.
         boolean isEmptied = !isRemoved
                 && hasContent(before.entry())
                 && !hasContent(change.after().get().entry());
@@ -120,9 +121,8 @@ final class BackupTarget implements ChangeTarget {
     }
 
     /**
-     * Returns whether an entry has file content. This includes a directory that was a file before something was stored
-     * under it, or that doubles as an object in a bucket. It excludes a bucket, whose inline bytes are settings and do
-     * not count toward its size.
+     * Returns whether an entry has file content. Directories can have content too, if they double as an S3 object or
+     * were once a file. A bucket's inline bytes are settings, not content.
      */
     private static boolean hasContent(Entry entry) {
         boolean hasInlineContent =
@@ -153,7 +153,7 @@ final class BackupTarget implements ChangeTarget {
     private void delete(Change change, Located deleted, boolean withDirectory) throws IOException {
         Optional<String> path = path(deleted);
         if (path.isEmpty() || paths.areDated()) return;
-        // The file may have been recreated since this old deletion.
+        // Skip a replayed deletion if the file has since been recreated.
         if (change.timeNanos() < startNanos && source.find(deleted.path()).isPresent()) return;
         if (hasContent(deleted.entry())) sink.delete(path.get(), false);
         if (withDirectory && deleted.entry().getIsDirectory()) sink.delete(path.get(), true);

@@ -58,8 +58,8 @@ final class BucketSink implements Sink {
     }
 
     /**
-     * Returns whether the object is up to date. An object's timestamp is its upload time, so it is current if the file
-     * was modified before that.
+     * Returns whether the object is up to date. An object's timestamp is its upload time, so the object is current if
+     * the file was last modified before the upload.
      */
     @Override
     public boolean has(String path, Entry entry) throws IOException {

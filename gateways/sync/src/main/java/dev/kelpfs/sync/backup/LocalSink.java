@@ -16,11 +16,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Stores plain files in a local directory, preserving their timestamps and permissions. An empty marker file carries
- * the directory's ID in its name, so that a backup on another disk or machine is never mistaken for this one.
+ * Stores plain files in a local directory, preserving their timestamps and permissions. The backup ID is encoded in the
+ * name of an empty marker file, so that a backup on another disk or machine is never mistaken for this one.
  */
 public final class LocalSink implements Sink {
-    /** Prefix of incomplete files. Those left by a crashed process can safely be removed. */
+    /** Name prefix of temporary files. Leftovers from a crashed process can safely be removed. */
     private static final String TEMP_PREFIX = ".seaweedfs-tmp-";
 
     private static final String ID_PREFIX = ".kelp-backup-";
@@ -124,9 +124,9 @@ public final class LocalSink implements Sink {
     }
 
     /**
-     * Returns the permissions for a copy.
+     * Returns the permissions for a backed-up file or directory.
      *
-     * @param ownerBits the bits that this process's user needs for later changes and for a restore
+     * @param ownerBits the owner permissions to add, so that this process can later update or restore it
      */
     private static int permissions(Entry entry, int ownerBits) {
         return (entry.getAttributes().getFileMode() & 0777) | ownerBits;
@@ -136,7 +136,8 @@ public final class LocalSink implements Sink {
     public void createDirectory(String path, Entry entry) throws IOException {
         Path directory = root.resolve(path);
         disk.createDirectories(directory);
-        // Anyone who can write there could plant a symlink and redirect this process's writes.
+        // Never make the directory world-writable: another user could plant a symlink and redirect this process's
+        // writes.
         disk.setPermissions(directory, permissions(entry, 0700) & ~OTHERS_WRITE);
     }
 

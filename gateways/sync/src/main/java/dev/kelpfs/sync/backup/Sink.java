@@ -30,8 +30,8 @@ public interface Sink extends AutoCloseable {
     String directory();
 
     /**
-     * Returns the address used for display and for the stored offset. It is unique only among the destinations of this
-     * machine; see {@link #id}.
+     * Returns the address that is displayed and used as the offset key. It is unique only among the destinations of
+     * this machine; see {@link #id}.
      */
     default String address() {
         return name() + ":" + directory();
@@ -63,7 +63,10 @@ public interface Sink extends AutoCloseable {
     /** Stores or replaces a file atomically and durably. */
     void put(String path, Entry entry, Content content) throws IOException;
 
-    /** Creates a directory or updates it to the entry's permissions, if the destination has directories. */
+    /**
+     * Creates a directory, or updates its permissions to match the entry. Does nothing if the destination has no
+     * directories.
+     */
     void createDirectory(String path, Entry entry) throws IOException;
 
     /** Deletes a file or an empty directory. Does nothing if it is missing or is a non-empty directory. */

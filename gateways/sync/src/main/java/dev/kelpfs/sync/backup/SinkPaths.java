@@ -23,7 +23,7 @@ record SinkPaths(Predicate<String> isExcluded, Optional<ZoneId> zone) {
                 throw new IllegalArgumentException("invalid backup path: \"" + relativePath + "\"");
         }
         if (zone.isEmpty()) return Optional.of(relativePath);
-        // In dated backups, directories are created implicitly by their files.
+        // In date-partitioned backups, a directory is created only when a file is stored in it.
         if (entry.getIsDirectory()) return Optional.empty();
         return Optional.of(Instant.ofEpochSecond(entry.getAttributes().getMtime())
                         .atZone(zone.get())

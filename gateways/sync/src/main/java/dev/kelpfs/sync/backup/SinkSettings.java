@@ -60,7 +60,7 @@ public final class SinkSettings {
     /**
      * The enabled sink.
      *
-     * @param isDated whether files are stored by the date of their last change
+     * @param isDated whether files are grouped into directories by modification date
      */
     public record Chosen(Sink sink, boolean isDated) {}
 

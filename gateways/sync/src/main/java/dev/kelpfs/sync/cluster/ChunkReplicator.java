@@ -55,7 +55,10 @@ final class ChunkReplicator implements AutoCloseable {
         this.rate = rate;
     }
 
-    /** A file's chunks at the target. Those in {@code newChunks} are not yet referenced by an entry. */
+    /**
+     * A file's chunks at the target. Those in {@code newChunks} were just uploaded and are not yet referenced by an
+     * entry.
+     */
     record Copied(List<FileChunk> chunks, List<FileChunk> newChunks) {}
 
     /**
@@ -83,7 +86,7 @@ final class ChunkReplicator implements AutoCloseable {
         Map<Integer, Future<FileChunk>> copies = new LinkedHashMap<>();
         for (int i = 0; i < result.length; i++) {
             FileChunk chunk = sourceChunks.get(i);
-            // Either chunk may be a copy of the other.
+            // Replication can run in both directions, so either side's chunk may be the original.
             FileChunk known =
                     bySourceId.getOrDefault(EntryComparison.id(chunk), byId.get(EntryComparison.sourceId(chunk)));
             if (known != null && known.getSize() == chunk.getSize()) {
@@ -120,7 +123,7 @@ final class ChunkReplicator implements AutoCloseable {
         throw failure;
     }
 
-    /** Deletes copies that were not added to an entry. */
+    /** Deletes copied chunks that were never attached to an entry. */
     void discard(String path, List<FileChunk> copies) throws IOException {
         if (!copies.isEmpty()) discard(copies, target.data().chunks(path));
     }

@@ -25,15 +25,15 @@ import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 
 /**
- * Reconciles paths that differ between two clusters. The later change wins, even if it is a deletion; times come from
- * the filers' change logs, which are kept for 30 days. If neither log has the path, the more recently modified file
- * wins. Only a logged deletion deletes anything: an entry that is missing without one, for example after the loss of a
- * filer's store, is copied from the other side. In one-way mode, B receives everything that A has and keeps what A
- * lacks.
+ * Reconciles paths that differ between two clusters. The later change wins, even if it is a deletion; timestamps come
+ * from the filers' change logs, which are kept for 30 days. If neither log mentions the path, the more recently
+ * modified file wins. An entry is deleted only if a log records its deletion; otherwise, for example after the loss of
+ * a filer's store, the missing entry is copied from the other side. In one-way mode, everything on A is copied to B,
+ * and entries that exist only on B are kept.
  */
 public final class ClusterRepair implements AutoCloseable {
     /**
-     * A path that differs.
+     * A path that differs between the two clusters.
      *
      * @param path the path on A
      * @param a the entry on A
@@ -46,9 +46,9 @@ public final class ClusterRepair implements AutoCloseable {
     }
 
     /**
-     * One of the two clusters, as a source of changes.
+     * One of the two clusters, acting as the source of changes.
      *
-     * @param target applies them to the other cluster
+     * @param target applies this cluster's changes to the other cluster
      */
     private record Source(Scope scope, LocalChanges changes, ChunkReplicator replicator, ChangeTarget target) {}
 
@@ -167,7 +167,8 @@ public final class ClusterRepair implements AutoCloseable {
             if (fromB.isPresent()) repair(item, fromB.get());
             else if (item.a.isPresent()) fromA.target.apply(changed(nowNanos, item.path, item.a.get()));
         } catch (NotYetException hasContents) {
-            // Retried after its contents. If it still remains, the next comparison reports it.
+            // The directory is not empty yet and is retried after its contents. If that fails too, the next comparison
+            // reports it.
         } catch (IOException reason) {
             failed.accept(item.path, reason);
         }
@@ -190,8 +191,8 @@ public final class ClusterRepair implements AutoCloseable {
             if (item.b.isPresent()) fromB.target.copy(new Located(pathOfB, item.b.get()));
             return;
         }
-        // Do not try the earlier change: a deletion is based on the other side's current entry, so the target would
-        // accept it.
+        // Apply only the later change. The target would also accept an earlier deletion, because the deletion is built
+        // from the target's current entry.
         long a = timeOfA.orElse(0L);
         long b = timeOfB.orElse(0L);
         if (a >= b) fromA.target.apply(change(a, item.path, item.a, item.b));

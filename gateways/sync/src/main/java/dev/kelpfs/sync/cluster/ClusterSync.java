@@ -23,8 +23,9 @@ import java.util.random.RandomGenerator;
 /**
  * Replicates changes between two clusters, in one or both directions. Thread-safe.
  *
- * <p>Loops cannot occur, because every change carries the signatures of the filers that already have it and is not sent
- * to them. Offsets are stored at the target, under the same keys that SeaweedFS's {@code filer.sync} uses.
+ * <p>Replication loops cannot occur: every change carries the signatures of the filers that have already applied it,
+ * and is never sent back to those filers. Offsets are stored at the target, under the same keys that SeaweedFS's
+ * {@code filer.sync} uses.
  */
 public final class ClusterSync implements AutoCloseable {
     /**
@@ -58,7 +59,7 @@ public final class ClusterSync implements AutoCloseable {
      */
     public record Limits(int changes, int chunks, long bytesPerSecond) {}
 
-    /** One running direction. */
+    /** The components of one running replication direction. */
     private record Running(ChangeFollower follower, ChunkReplicator replicator) {}
 
     private final List<Running> directions = new ArrayList<>();
@@ -142,7 +143,7 @@ public final class ClusterSync implements AutoCloseable {
                 new Running(ChangeFollower.start(options, from.filer, target, offsets, clock, ticker), replicator));
     }
 
-    /** Returns the scope that is followed on one side. */
+    /** Returns the part of one side's namespace that is replicated. */
     static Scope scope(Side side, GetFilerConfigurationResponse configuration) {
         String buckets = configuration.getDirBuckets();
         return new Scope(side.directory, side.excluded, buckets.isEmpty() ? "/buckets" : buckets);
@@ -159,12 +160,12 @@ public final class ClusterSync implements AutoCloseable {
         return EpochNanos.of(time);
     }
 
-    /** Returns the follower for each direction. */
+    /** Returns the follower for each replication direction. */
     public List<Follower> followers() {
         return directions.stream().<Follower>map(Running::follower).toList();
     }
 
-    /** Returns the status of each direction. */
+    /** Returns the status of each replication direction. */
     public List<FollowerStatus> status() {
         return directions.stream().map(each -> each.follower.status()).toList();
     }

@@ -54,7 +54,7 @@ final class ClusterTarget implements ChangeTarget {
     /**
      * Creates a target.
      *
-     * @param startNanos the startup time; a change older than this may already have been applied, along with later ones
+     * @param startNanos the startup time; older changes may be replays that have already been applied and superseded
      */
     ClusterTarget(
             Direction direction,
@@ -103,7 +103,8 @@ final class ClusterTarget implements ChangeTarget {
 
     /**
      * Copies an entry during the initial copy. There are no change events to compare, so the later modification time
-     * wins. Paths that the target has changed since the copy started are left to their own events.
+     * wins. Paths that have changed at the target since the copy started are skipped; their own change events resolve
+     * them.
      */
     @Override
     public void copy(Located incoming) throws IOException {
@@ -141,7 +142,7 @@ final class ClusterTarget implements ChangeTarget {
             put(change, after, existing -> isApplicable(change, after, existing));
             delete(change, before);
         }
-        // A renamed directory's entries are moved one by one; the last one also removes the old directory.
+        // A renamed directory's entries are moved one by one; moving the last entry also removes the old directory.
         for (String ancestor = parent(before.path());
                 isBelowRoot(ancestor) && source.find(ancestor).isEmpty();
                 ancestor = parent(ancestor)) {
@@ -162,7 +163,7 @@ final class ClusterTarget implements ChangeTarget {
     /**
      * Renames a file at the target without copying its data.
      *
-     * @return false if the target has something else at either path
+     * @return false if the target has a conflicting entry at the old or the new path
      */
     private boolean rename(Change change, Located before, Located after) throws IOException, InterruptedException {
         String oldPath = direction.targetPath(before.path());
@@ -286,13 +287,14 @@ final class ClusterTarget implements ChangeTarget {
         String path = direction.targetPath(deleted.path());
         Optional<Entry> existing = target.find(path);
         if (existing.isEmpty()) return;
-        // A retried change only says that the path did not exist. It may have been recreated before the retry ran.
+        // A retried delete carries only the path, not the old entry. The path may have been recreated before the retry
+        // ran.
         boolean isRetry = deleted.entry().getName().isEmpty();
         boolean isOfDirectory = deleted.entry().getIsDirectory() || isRetry;
         if (existing.get().getIsDirectory()) {
             if (isRetry && source.find(deleted.path()).isPresent()) return;
-            // Any remaining entries are either being replicated to the source, which recreates the directory there, or
-            // will be deleted too.
+            // If the directory is not empty, defer: its entries will either be deleted too, or be replicated to the
+            // source, which recreates the directory there.
             if (isOfDirectory && !deleteDirectory(change, deleted.path())) throw new NotYetException();
             return;
         }
@@ -311,7 +313,7 @@ final class ClusterTarget implements ChangeTarget {
     /**
      * Deletes an empty directory. Its entries are deleted by their own change events.
      *
-     * @return false if the target has further entries in it
+     * @return false if the directory is not empty at the target
      */
     private boolean deleteDirectory(Change change, String sourcePath) throws IOException, InterruptedException {
         localChanges.refresh();
@@ -334,7 +336,7 @@ final class ClusterTarget implements ChangeTarget {
                 .addAllSignatures(direction.signatures(change));
     }
 
-    /** Returns whether a later concurrent change to the same path at the target wins. */
+    /** Returns whether this change loses to a later, concurrent change to the same path at the target. */
     private boolean isOverruled(Change change, String sourcePath) {
         Optional<Long> local = localChanges.latest(direction.targetPath(sourcePath));
         if (local.isEmpty()) return false;

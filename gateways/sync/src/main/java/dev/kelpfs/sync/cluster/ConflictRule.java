@@ -7,7 +7,7 @@ package dev.kelpfs.sync.cluster;
 final class ConflictRule {
     private ConflictRule() {}
 
-    /** Returns whether the first filer's change wins. */
+    /** Returns whether the change identified by {@code timeNanos} and {@code signature} wins over the other change. */
     static boolean wins(long timeNanos, int signature, long otherTimeNanos, int otherSignature) {
         return timeNanos != otherTimeNanos ? timeNanos > otherTimeNanos : signature > otherSignature;
     }

@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The source, target and replicated directories of one direction.
+ * The source, target and directories of one replication direction.
  *
- * @param scope the followed directory at the source
+ * @param scope the replicated directory at the source
  * @param target the corresponding directory at the target
  * @param sourceSignature the signature of the source's metadata store
  * @param targetSignature the signature of the target's metadata store

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Tracks the time of the last local change to each path in one cluster, excluding changes replicated from the other. It
- * reads the filer's change log, which includes deletions and is kept for 30 days. Only changes that can still conflict
- * with the other cluster's are held in memory.
+ * Tracks the time of the last local change to each path in one cluster, excluding changes replicated from the peer
+ * cluster. It reads the filer's change log, which includes deletions and is kept for 30 days. Only changes that can
+ * still conflict with the peer's changes are held in memory.
  *
  * <p>Thread-safe.
  */
@@ -47,9 +47,9 @@ final class LocalChanges {
     /**
      * Creates a tracker.
      *
-     * @param otherSignature changes that carry this filer's signature are ignored
+     * @param otherSignature changes that carry this filer signature are ignored
      * @param sinceNanos the time from which to read the change log; 0 for all of it
-     * @param isWanted selects the paths to track
+     * @param isTracked selects the paths to track
      */
     LocalChanges(
             FilerClient filer, String pathPrefix, int otherSignature, long sinceNanos, Predicate<String> isWanted) {
@@ -60,7 +60,7 @@ final class LocalChanges {
         this.isWanted = isWanted;
     }
 
-    /** Reads the log up to the time of this call. Concurrent calls share a read. */
+    /** Catches up with the change log as of the time of this call. Concurrent calls share a single read. */
     void refresh() throws IOException, InterruptedException {
         long requiredRead;
         synchronized (lock) {

@@ -19,8 +19,8 @@ import java.util.HexFormat;
 import java.util.Optional;
 
 /**
- * Protects the file with the S3 server key, without which no encrypted object can be read. When two clusters start
- * replicating, each has its own key and one overwrites the other, so the overwritten key is preserved next to it.
+ * Protects the S3 server key file, which is needed to read any encrypted object. When two clusters start replicating,
+ * each has its own key and one overwrites the other, so the overwritten key is archived in a sibling directory.
  * Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Server key.
@@ -43,12 +43,15 @@ final class ServerKeyFile {
         this.target = target;
     }
 
-    /** Called before a target entry is replaced or deleted. Saves a copy if it is the key. */
+    /** Called before a target entry is replaced or deleted. If the entry is the server key file, archives the key. */
     void beforeOverwrite(String path, Optional<Entry> existing) throws IOException {
         if (path.equals(PATH) && existing.isPresent()) archive(text(target, existing.get()), existing.get());
     }
 
-    /** Called when the target's entry wins over the source's. If it is the key, saves the source's key next to it. */
+    /**
+     * Called when the target's entry wins a conflict. If the entry is the server key file, archives the source's key at
+     * the target.
+     */
     void onTargetWins(String path, Entry sourceEntry) throws IOException {
         if (path.equals(PATH)) archive(text(source, sourceEntry), sourceEntry);
     }
@@ -74,9 +77,9 @@ final class ServerKeyFile {
     }
 
     /**
-     * Called before a file is copied.
+     * Checks that the target can decrypt a file before it is copied.
      *
-     * @throws IOException if it is encrypted with a key that the target's gateways do not have
+     * @throws IOException if the file is encrypted with a key that the target's gateways do not have
      */
     void require(Located incoming) throws IOException {
         boolean isNeeded =

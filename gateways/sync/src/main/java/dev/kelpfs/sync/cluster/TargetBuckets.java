@@ -23,8 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
- * Creates the buckets that a target needs for the replicated entries. When only a bucket's contents are replicated, its
- * own entry, which enables versioning, never arrives, and an S3 gateway would not find any versioned object.
+ * Creates the target buckets that replicated entries need. When only a bucket's contents are replicated, the bucket
+ * entry that holds the versioning setting is never copied, so an S3 gateway would not find any versioned objects.
  * Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
@@ -59,8 +59,8 @@ final class TargetBuckets {
     }
 
     /**
-     * Called before an entry is written. Creates its bucket with the source's settings, or enables versioning on an
-     * existing one.
+     * Called before an entry is written. Creates the entry's bucket with the source's settings, or enables versioning
+     * on an existing bucket.
      */
     void prepare(Change change, Located incoming) throws IOException {
         String path = direction.targetPath(incoming.path());
@@ -95,7 +95,7 @@ final class TargetBuckets {
                     .addAllSignatures(direction.signatures(change))
                     .build());
         } catch (FilerException rejected) {
-            // Another change may have created it concurrently.
+            // Another change may have created the bucket concurrently.
             if (rejected.reason() != Reason.ALREADY_EXISTS) throw rejected;
         }
     }
@@ -110,8 +110,8 @@ final class TargetBuckets {
     }
 
     /**
-     * Returns when an object's latest version was stored, in epoch seconds, if this is its versions directory;
-     * otherwise 0.
+     * Returns the timestamp of an object's latest version in epoch seconds, or 0 if the entry is not a versions
+     * directory.
      */
     static long latestVersionSeconds(Entry directory) {
         String text =
@@ -128,7 +128,7 @@ final class TargetBuckets {
         return bucket.containsExtended(VERSIONING) || bucket.containsExtended(LOCK);
     }
 
-    /** Returns the attributes that enable versioning on a bucket in the same way as on the source. */
+    /** Returns the extended attributes that give a bucket the same versioning settings as the source bucket. */
     private static Map<String, ByteString> settings(Optional<Entry> other) {
         if (other.filter(TargetBuckets::isVersioned).isEmpty()) return Map.of(VERSIONING, ENABLED);
         Entry bucket = other.get();

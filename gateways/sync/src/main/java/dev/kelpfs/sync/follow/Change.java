@@ -57,7 +57,7 @@ public record Change(
                 Optional.empty()));
     }
 
-    /** Returns a change to a path's current state, independent of its previous state. */
+    /** Returns a synthetic change that sets a path to its current state, regardless of its previous state. */
     static Change toCurrent(String path, long timeNanos, Optional<Entry> current) {
         Located located = new Located(path, current.orElse(Entry.getDefaultInstance()));
         return current.isPresent()

@@ -27,7 +27,9 @@ final class ChangeApplier {
     private static final int RETRIES_PER_ROUND = 100;
     private static final long FIRST_RETRY_MILLIS = 200;
     private static final long MAX_RETRY_MILLIS = 6_000;
-    /** Memory budget for pending changes, in KiB. Each counts as at least 16, which caps them at 4096. */
+    /**
+     * Memory budget for pending changes, in KiB. Each change is charged at least 16 KiB, so at most 4096 are pending.
+     */
     private static final int WINDOW_KIB = 64 << 10;
 
     private static final int MIN_KIB = 16;
@@ -36,7 +38,7 @@ final class ChangeApplier {
      * A consistent snapshot of the progress, for checkpointing.
      *
      * @param offsetNanos every change up to this time has been applied or recorded as failed
-     * @param earliestNanos no change before this time will be applied anymore
+     * @param earliestNanos the timestamp of the oldest change that may still be applied
      * @param failedVersion incremented whenever the failed paths change
      */
     record Progress(long offsetNanos, long earliestNanos, long failedVersion, ByteString failed) {}
@@ -171,11 +173,11 @@ final class ChangeApplier {
 
     /** The outcome of an attempt. */
     private enum Outcome {
-        /** The change was applied or set aside. */
+        /** The change was applied or moved to the retry list. */
         DONE,
-        /** The target rejected this change for now. */
+        /** The target rejected this change, which will be retried. */
         REJECTED,
-        /** The target accepts no changes at all. */
+        /** The target is not accepting any changes. */
         UNAVAILABLE
     }
 
@@ -208,7 +210,10 @@ final class ChangeApplier {
         }
     }
 
-    /** Waits for a free slot and until processing is not paused; a pause can start during the wait. */
+    /**
+     * Acquires a concurrency slot, blocking while paused. Rechecks afterwards, because a pause can begin during the
+     * wait.
+     */
     private void awaitSlot() throws InterruptedException {
         while (true) {
             synchronized (state) {
@@ -313,7 +318,7 @@ final class ChangeApplier {
                 isWaiting ? FailedPaths.WAITING : message == null || message.isEmpty() ? failure.toString() : message;
         synchronized (state) {
             for (String path : change.paths()) {
-                // An operator skipped it during this attempt.
+                // An operator skipped this path while the attempt was running.
                 if (step.kind == Kind.RETRY && !failures.has(path)) continue;
                 if (failures.add(path, change.timeNanos(), reason, ticker.nanos())) continue;
                 if (isWaiting) {

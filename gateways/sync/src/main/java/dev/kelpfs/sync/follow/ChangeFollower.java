@@ -41,7 +41,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
      * @param target target label for logs and status
      * @param clientName name under which the filer lists this follower
      * @param clientId random id that identifies this follower to the filer
-     * @param withheldSignature signature of a filer; changes that it already has are skipped. 0 follows all changes
+     * @param withheldSignature changes that carry this filer signature are skipped; 0 follows all changes
      * @param parallel number of changes applied concurrently
      */
     public record Options(

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 
 /**
  * Tracks dependencies between changes to determine which can be applied concurrently. Changes to the same path are
- * applied in order. A directory change waits for all earlier changes at or below its path, and blocks all later ones
- * there. All other changes are independent.
+ * applied in order. A directory change acts as a barrier for its subtree: it waits for all earlier changes in the
+ * subtree and blocks all later ones. All other changes are independent.
  *
  * <p>Not thread-safe.
  */
@@ -60,14 +60,14 @@ final class ChangeOrder {
             Step same = latest.get(path);
             if (same != null) {
                 before.add(same);
-                // Inherit the block on descendants from the unfinished predecessor.
+                // If the unfinished predecessor blocks its descendants, so must this step.
                 step.blocksDescendants |= same.blocksDescendants;
             }
             for (int slash = path.lastIndexOf('/'); slash > 0; slash = path.lastIndexOf('/', slash - 1)) {
                 Step above = latest.get(path.substring(0, slash));
                 if (above != null && above.blocksDescendants) before.add(above);
             }
-            // '0' is the character after '/'.
+            // '0' follows '/' in ASCII, so this range covers exactly the subtree.
             if (change.isDirectory())
                 before.addAll(latest.subMap(path + "/", path + "0").values());
         }

@@ -20,18 +20,18 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The state that an operator has requested for a follower. Stored next to the follower's report; the follower reads it
- * before its first change, and its process polls it every few seconds. It remains in effect until changed, even across
- * restarts.
+ * The state that an operator has requested for a follower, stored next to the follower's report. The follower reads it
+ * before applying its first change, and the process polls it every few seconds. It remains in effect until changed,
+ * even across restarts.
  *
- * @param isPaused whether applying changes is paused
+ * @param isPaused whether replication is paused
  * @param retried when a retry of the failed paths was last requested; the epoch if never
- * @param skipped failed paths that are not retried until they change, with the time of each request
+ * @param skipped failed paths that are not retried until they change, with the time of each skip request
  */
 public record DesiredState(boolean isPaused, Instant retried, Map<String, Instant> skipped) {
     public static final DesiredState DEFAULT = new DesiredState(false, Instant.EPOCH);
     private static final JsonMapper JSON = new JsonMapper();
-    /** Maximum number of skipped paths. The follower acts on a skip long before this many more are requested. */
+    /** Maximum number of skip requests kept. The follower processes a request long before it is evicted. */
     private static final int MAX_SKIPPED = 100;
 
     public DesiredState {
@@ -62,7 +62,7 @@ public record DesiredState(boolean isPaused, Instant retried, Map<String, Instan
         }
     }
 
-    /** Returns a copy with one more skipped path. */
+    /** Returns a copy of this state with the path added to the skipped paths. */
     public DesiredState skipping(String path, Instant now) {
         Map<String, Instant> all = new HashMap<>(skipped);
         if (all.size() >= MAX_SKIPPED) all.values().remove(Collections.min(all.values()));
@@ -96,7 +96,7 @@ public record DesiredState(boolean isPaused, Instant retried, Map<String, Instan
         }
     }
 
-    /** Returns the file content. */
+    /** Serializes this state to JSON. */
     public ByteString content() {
         return ByteString.copyFromUtf8(JsonObject.of(json -> json.put("paused", isPaused)
                 .put("retried", retried.getEpochSecond())

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Paths whose changes could not be applied. They do not hold back the offset, so they are stored alongside it. Each is
- * retried with exponential backoff from 5 seconds to 5 minutes. Not thread-safe.
+ * The retry list: paths whose changes could not be applied. The offset advances past them, so they are persisted
+ * alongside it. Each path is retried with exponential backoff from 5 seconds to 5 minutes. Not thread-safe.
  */
 final class FailedPaths {
     /** Maximum number of failed paths. Beyond this the target itself is probably broken, and the follower waits. */
@@ -20,8 +20,8 @@ final class FailedPaths {
     /** Reason recorded for a path that has not failed but is waiting for other changes. */
     static final String WAITING = "";
     /**
-     * Adds up to half an hour. A directory is kept if it contains entries that exist only on the target, since those
-     * are never deleted.
+     * Maximum number of retries for a deferred path, about half an hour in total. After that it is dropped, because a
+     * directory with entries that exist only on the target never becomes empty.
      */
     private static final int MAX_WAITS = 11;
 
@@ -45,7 +45,7 @@ final class FailedPaths {
     private long version;
 
     /**
-     * Records a failed attempt for a path. Drops the path if it has been waiting too long.
+     * Records a failed attempt for a path. Drops a deferred path once it has exceeded {@code MAX_WAITS}.
      *
      * @return false if there are too many failed paths
      */
@@ -53,8 +53,8 @@ final class FailedPaths {
         Failure known = byPath.get(path);
         if (known == null && byPath.size() >= MAX_PATHS) return false;
         boolean isWaiting = reason.equals(WAITING);
-        // Failures do not count as waits: the target may have been down for hours, with the other changes still
-        // pending.
+        // Reset the count when a failed path becomes deferred: the target may have been down for hours, and the changes
+        // that this path depends on may still be pending.
         int attempts = known == null || (isWaiting && !known.isWaiting()) ? 1 : known.item.getAttempts() + 1;
         if (isWaiting && attempts > MAX_WAITS) {
             resolve(path);
@@ -125,7 +125,7 @@ final class FailedPaths {
                 .toList();
     }
 
-    /** Returns the number of failed paths, excluding those that are only waiting. */
+    /** Returns the number of failed paths, excluding those that are only waiting for other changes. */
     int failed() {
         return (int) byPath.values().stream().filter(each -> !each.isWaiting()).count();
     }
@@ -140,7 +140,7 @@ final class FailedPaths {
         return FailedChanges.newBuilder().addAllItems(all()).build().toByteString();
     }
 
-    /** Adds stored paths, all due immediately. */
+    /** Restores the persisted failed paths and makes them due for an immediate retry. */
     void restore(ByteString stored, long nowNanos) throws InvalidProtocolBufferException {
         for (Item item : FailedChanges.parseFrom(stored).getItemsList()) {
             byPath.put(item.getPath(), new Failure(item, nowNanos));

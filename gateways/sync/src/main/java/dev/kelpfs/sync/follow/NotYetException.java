@@ -4,7 +4,8 @@ import java.io.IOException;
 
 /**
  * Signals that a change depends on others that have not arrived yet; for example, a directory deletion waits for the
- * deletion of its entries. The path's state is applied again after a short delay. This is not reported as a failure.
+ * deletion of its entries. The path is retried with its current state after a short delay. This is not reported as a
+ * failure.
  */
 public final class NotYetException extends IOException {
     private static final long serialVersionUID = 1L;

@@ -32,7 +32,10 @@ public final class OffsetStore {
         return value.size() < Long.BYTES ? 0 : value.asReadOnlyByteBuffer().getLong();
     }
 
-    /** Returns the time of the oldest change that may still be applied: the offset, or an older failed change. */
+    /**
+     * Returns the timestamp of the oldest change that may still be applied: the minimum of the offset and the
+     * timestamps of the failed changes.
+     */
     public long earliestNanos() throws IOException {
         long earliest = offsetNanos();
         for (FailedChanges.Item item : FailedChanges.parseFrom(failed()).getItemsList())
@@ -57,8 +60,8 @@ public final class OffsetStore {
     }
 
     /**
-     * Returns the time of a filer's latest change when the initial copy began. The value survives a restart of the
-     * initial copy, so that changes made in the meantime are detected.
+     * Returns the timestamp of a filer's latest change as of the start of the initial copy. The value is persisted, so
+     * that changes made in the meantime are still detected if the copy restarts.
      *
      * @param side which filer: source or target
      */
@@ -72,7 +75,7 @@ public final class OffsetStore {
         return now;
     }
 
-    /** Clears the start time of the initial copy. Called once its offset is stored. */
+    /** Clears the start timestamps of the initial copy. Called after the copy's final offset has been stored. */
     void endFirstCopy() throws IOException {
         for (String side : List.of("source", "target")) filer.putValue(firstCopyKey(side), ByteString.EMPTY);
     }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class QueueFollower implements Follower, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(QueueFollower.class);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-    /** Memory charged per change. */
+    /** Estimated size of a change, charged against the applier's memory budget. */
     private static final int BYTES_PER_CHANGE = 16 << 10;
 
     private final ChangeQueue queue;
@@ -141,7 +141,7 @@ public final class QueueFollower implements Follower, AutoCloseable {
         applier.skip(path);
     }
 
-    /** Returns the status without lag, which the queue does not report. */
+    /** Returns the status. The lag is always zero, because the queue does not report it. */
     @Override
     public FollowerStatus status() {
         Counts counts = applier.counts();

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param buckets the filer's buckets directory
  */
 public record Scope(String directory, List<String> excluded, String buckets) {
-    /** Filer directories that hold credentials. Their contents must not leave the cluster as files or messages. */
+    /** Filer directories that hold credentials. Their contents must never be exported as files or messages. */
     public static final List<String> SECRETS =
             SecretDirectories.ALL.stream().map(EntryPath::toString).toList();
 

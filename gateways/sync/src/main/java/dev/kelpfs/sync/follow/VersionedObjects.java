@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Resolves objects in versioned buckets. A backup or remote storage holds the latest version of each object under its
- * key, and omits deleted objects.
+ * Resolves objects in versioned buckets to their latest version. A backup or remote storage holds only that version,
+ * under the object's key, and omits deleted objects.
  *
  * <p>Source: docs/protocol/s3.md, Versions on the filer.
  *
@@ -38,7 +38,7 @@ public record VersionedObjects(FilerClient filer, String buckets) {
             if (path.startsWith(SUFFIX, next - SUFFIX.length()))
                 return Optional.of(path.substring(0, next - SUFFIX.length()));
         }
-        // An object whose name is too long to take the suffix cannot have versions.
+        // An object cannot have versions if appending the suffix would exceed the name length limit.
         boolean canHaveVersions =
                 !isDirectory && path.substring(path.lastIndexOf('/') + 1).getBytes(UTF_8).length <= MAX_NAME_BYTES;
         return canHaveVersions && filer.find(path + SUFFIX).isPresent() ? Optional.of(path) : Optional.empty();
@@ -62,7 +62,10 @@ public record VersionedObjects(FilerClient filer, String buckets) {
                 .filter(version -> !text(version, DELETE_MARKER).equals("true"));
     }
 
-    /** Returns whether any version of the object, or the entry at its own path, matches the predicate. */
+    /**
+     * Returns whether any version of the object, including the null version stored at the object's own path, matches
+     * the predicate.
+     */
     public boolean hasVersion(String object, Predicate<Entry> predicate) throws IOException {
         if (filer.find(object)
                 .filter(entry -> !entry.getIsDirectory())

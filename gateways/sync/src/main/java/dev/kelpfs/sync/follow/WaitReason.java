@@ -3,7 +3,7 @@ package dev.kelpfs.sync.follow;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tracks why a follower is blocked, if it is, and logs each change of reason. Thread-safe. */
+/** Tracks why a follower is currently blocked, and logs whenever the reason changes. Thread-safe. */
 final class WaitReason {
     private static final Logger LOG = LoggerFactory.getLogger(WaitReason.class);
 

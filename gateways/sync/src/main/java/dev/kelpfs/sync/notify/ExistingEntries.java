@@ -16,8 +16,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
- * Publishes existing files and directories to queues as if they had just been created, because a new receiver otherwise
- * sees only changes. Directories with credentials are skipped. Single-use.
+ * Backfills queues by publishing a create event for every existing file and directory; a new receiver otherwise sees
+ * only future changes. Directories with credentials are skipped. Single-use.
  */
 public final class ExistingEntries {
     private static final int MAX_EXAMPLES = 10;

@@ -49,7 +49,7 @@ public record Notification(String key, Type type, EventNotification message) {
         return slash == 0 ? "/" : path.substring(0, slash);
     }
 
-    /** Returns the path after the change, or the key for a delete. */
+    /** Returns the path after the change, or the deleted path for a delete. */
     String pathAfter() {
         String parent = message.getNewParentPath();
         return message.hasNewEntry()

@@ -5,7 +5,8 @@ import java.io.IOException;
 /** A receiver of change notifications. Thread-safe; calls may block. */
 public interface NotificationQueue extends AutoCloseable {
     /**
-     * Returns the queue type, as named by its section in {@code notification.toml}. The stored offset is keyed by it.
+     * Returns the queue type, which is its section name in {@code notification.toml} and part of the key of its stored
+     * offset.
      */
     String name();
 
@@ -18,10 +19,10 @@ public interface NotificationQueue extends AutoCloseable {
     }
 
     /**
-     * Sends a change and blocks until the receiver has it.
+     * Sends a change and blocks until the receiver acknowledges it.
      *
      * @throws RejectedException if the receiver rejects this change; others can still be sent
-     * @throws IOException if the receiver does not respond or accepts nothing; the change is resent
+     * @throws IOException if the receiver is unreachable or unavailable; the change is resent
      */
     void send(Notification change) throws IOException;
 

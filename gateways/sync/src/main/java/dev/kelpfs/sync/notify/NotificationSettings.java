@@ -22,7 +22,7 @@ public final class NotificationSettings {
     private static final String WEBHOOK = "notification.webhook";
     private static final String KAFKA = "notification.kafka";
     private static final int MAX_TIMEOUT_SECONDS = 300;
-    /** Maximum timeout for messages, whose senders rely on failing promptly. */
+    /** Maximum send timeout for a {@link MessageQueue}, whose callers need to fail fast. */
     private static final int MAX_MESSAGE_TIMEOUT_SECONDS = 60;
 
     /** Configuration keys read by this class. */
@@ -75,8 +75,8 @@ public final class NotificationSettings {
     /**
      * Opens a consumer for the queue to which a filer has published its changes.
      *
-     * @param reader consumer name; each consumer gets all changes, and after a restart those that it has not
-     *     acknowledged
+     * @param reader consumer name; each consumer receives all changes, and unacknowledged changes are redelivered after
+     *     a restart
      * @throws ConfigurationException if no readable queue is enabled, or a setting is invalid
      */
     public static ChangeQueue openSource(Configuration configuration, String reader) throws ConfigurationException {

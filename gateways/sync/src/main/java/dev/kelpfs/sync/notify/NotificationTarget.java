@@ -34,8 +34,8 @@ final class NotificationTarget implements ChangeTarget {
     }
 
     /**
-     * Treats everything but a rejection as an outage, so an unresponsive receiver gets the same change until it accepts
-     * it.
+     * Treats every failure except a rejection as an outage, so a change is resent to an unresponsive receiver until it
+     * is accepted.
      */
     @Override
     public boolean isOutage(IOException failure) {

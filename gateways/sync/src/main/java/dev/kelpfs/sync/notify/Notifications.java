@@ -30,9 +30,10 @@ public final class Notifications implements AutoCloseable {
     }
 
     /**
-     * Resumes each queue after the last change that it accepted. A new queue receives changes from now on.
+     * Starts publishing. Each queue resumes after the last change that it accepted; a new queue receives only future
+     * changes.
      *
-     * @param filer closed along with this instance, or if this call fails; so are the queues
+     * @param filer the filer client; it and the queues are closed when this instance is closed or this call fails
      * @throws IOException if the filer does not respond
      */
     public static Notifications start(

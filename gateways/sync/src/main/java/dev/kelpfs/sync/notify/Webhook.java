@@ -19,8 +19,8 @@ import java.util.concurrent.TimeoutException;
 /** Posts messages to a URL. A 2xx response acknowledges the message. */
 final class Webhook implements MessageQueue {
     /**
-     * Status codes that reject the request body. All others indicate a problem with the receiver or its address, which
-     * an operator can fix.
+     * Status codes that mean the request body was rejected. Any other error status indicates a problem with the
+     * receiver or its address, which an operator can fix.
      */
     private static final Set<Integer> REJECTION_STATUSES = Set.of(400, 413, 415, 422);
 
@@ -30,7 +30,7 @@ final class Webhook implements MessageQueue {
     private final URI endpoint;
     private final String token;
     private final Duration timeout;
-    /** Endpoint for error messages, without the path, which is a secret for many services. */
+    /** Endpoint as shown in error messages. The path is omitted because many services embed a secret in it. */
     private final String receiver;
 
     private final HttpClient http = HttpClient.newBuilder()
@@ -69,7 +69,7 @@ final class Webhook implements MessageQueue {
     }
 
     private int status(HttpRequest request) throws IOException {
-        // The request timeout only covers the response headers; this one also covers the body.
+        // HttpClient's request timeout covers only the response headers; waiting on the future also bounds the body.
         CompletableFuture<HttpResponse<Void>> response = http.sendAsync(request, BodyHandlers.discarding());
         try {
             return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS).statusCode();

@@ -28,9 +28,10 @@ public final class BucketGateway implements AutoCloseable {
     /**
      * Gateway settings.
      *
-     * @param storage remote storage in which buckets are created; empty selects the only one, or the filer's primary
-     * @param hasRandomSuffix whether to append a random number to remote bucket names, since many names are taken
-     * @param isWanted decides by name whether a new bucket gets a remote bucket
+     * @param storage remote storage in which buckets are created; if empty, the filer's primary or only storage is used
+     * @param hasRandomSuffix whether to append a random number to remote bucket names, to avoid names that are already
+     *     taken
+     * @param nameFilter selects, by name, the new buckets that get a remote bucket
      * @param bytesPerSecond upload rate limit; 0 for unlimited
      * @param from time from which to write back changes, overriding the stored offset
      */

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /** Creates remote buckets for new filer buckets. Changes inside a bucket are delegated to the file target. */
 final class BucketTarget implements ChangeTarget {
     private static final Logger LOG = LoggerFactory.getLogger(BucketTarget.class);
-    /** Keeps the name within 63 characters once the suffix is added. */
+    /** Maximum bucket name length before the random suffix, so that the full name fits in 63 characters. */
     private static final int MAX_NAME = 58;
 
     private static final int PAGE = 1000;
@@ -91,7 +91,7 @@ final class BucketTarget implements ChangeTarget {
             if (location != null
                     && change.isRename()
                     && isBucket(change.after().orElseThrow().path())) {
-                // The remote bucket keeps its name, so no object has to move.
+                // The remote bucket keeps its name, so no objects need to be moved.
                 mounts.mount(change.after().get().path(), location, origin(change), clock.instant());
             } else if (location != null) {
                 LOG.info(
@@ -133,8 +133,8 @@ final class BucketTarget implements ChangeTarget {
         if (!isOurs || !options.isWanted().test(name)) return;
         boolean isMounted = mounts.isMounted(directory.path());
         if (!isMounted) mountNew(directory, name, origin(change));
-        // If the storage was initially unavailable, files may have been written in the meantime and their changes
-        // already consumed. The create event is retried unless all of them are copied.
+        // If the storage was initially unavailable, files may have been written in the meantime and their change events
+        // already consumed, so copy them now. The bucket's create event is retried until all files have been copied.
         if (!isMounted || change.before().isEmpty()) copyFiles(directory.path());
     }
 

@@ -33,7 +33,7 @@ public final class BucketUpdate implements AutoCloseable {
     private final FilerClient filer;
     private final Mounts mounts;
     private final String directory;
-    /** Location of the objects; its key is their common key prefix. */
+    /** Remote location of the directory. Its key is the common prefix of all object keys. */
     private final Location location;
 
     private final String buckets;
@@ -59,9 +59,9 @@ public final class BucketUpdate implements AutoCloseable {
     /**
      * Compares a directory with its bucket.
      *
-     * @param directory a mounted directory, or a directory below one
+     * @param directory a mounted directory or one of its subdirectories
      * @param replaces whether to also upload files that already exist in the bucket
-     * @param isWanted selects the files to upload
+     * @param filter selects the files to upload
      * @throws IOException on failure, including if the directory is not mounted
      */
     public static BucketUpdate of(
@@ -98,7 +98,9 @@ public final class BucketUpdate implements AutoCloseable {
         });
     }
 
-    /** Returns whether the name is a valid, normalized path. Objects with other names have no files and are ignored. */
+    /**
+     * Returns whether the string is a valid, normalized path. Objects whose keys do not map to such a path are ignored.
+     */
     private static boolean isPath(String path) {
         try {
             return EntryPath.parse(path).toString().equals(path);
@@ -134,8 +136,8 @@ public final class BucketUpdate implements AutoCloseable {
     }
 
     /**
-     * Returns the paths of objects that have no file. Scans the filer's entire namespace, because a file that was moved
-     * elsewhere, or is linked there under another name, may have its content only in the object.
+     * Returns the paths of remote objects that have no corresponding file. Scans the filer's entire namespace, because
+     * an object may hold the only copy of the content of a file that was moved or linked elsewhere.
      */
     public List<String> surplus() throws IOException, InterruptedException {
         Set<String> unneeded = new TreeSet<>(objects.keySet());
@@ -158,7 +160,7 @@ public final class BucketUpdate implements AutoCloseable {
         target.upload(path);
     }
 
-    /** Deletes an object that has no file, unless it has since been replaced or the file now exists. */
+    /** Deletes an orphaned remote object, unless it has since been replaced or a corresponding file now exists. */
     public void delete(String path) throws IOException {
         Location object = mounts.now().locate(path).orElseThrow(() -> new IOException(path + " is no longer mounted"));
         if (filer.find(path).isEmpty()) target.deleteIfSame(object, objects.getOrDefault(path, ""));

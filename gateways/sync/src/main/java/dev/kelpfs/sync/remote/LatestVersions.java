@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the latest version of each object in a versioned bucket under its key in remote storage. Nothing is recorded in
- * the entries, since older versions have no remote object. Thread-safe.
+ * Mirrors the latest version of each object in a versioned bucket to remote storage, under the object's key. No remote
+ * metadata is recorded in the entries, since older versions have no remote object. Thread-safe.
  */
 final class LatestVersions {
     private static final Logger LOG = LoggerFactory.getLogger(LatestVersions.class);
@@ -72,8 +72,8 @@ final class LatestVersions {
 
     private boolean apply(String path, boolean isDirectory, boolean isDeleted, boolean deletes) throws IOException {
         Optional<String> object = versions.objectOf(path, isDirectory);
-        // Each new version also updates the directory, which points to the latest one. A deleted version may still be
-        // in remote storage, which only its own change event reveals.
+        // Every new version also updates the versions directory, so that event is enough. Version deletions must be
+        // handled too: the deleted version may still be in remote storage.
         boolean affectsLatest = object.isPresent()
                 && (isDeleted || VersionedObjects.isFolder(path, object.get()) || path.equals(object.get()));
         if (affectsLatest) bringUpToDate(object.get(), deletes);

@@ -44,7 +44,7 @@ final class Mounts implements AutoCloseable {
     }
 
     /**
-     * Identifies the bucket for which a directory was mounted.
+     * Identifies the filer bucket that a mount was created for.
      *
      * @param changeNanos time of the change that caused the mount, in nanoseconds since the epoch
      * @param createdSeconds bucket creation time, which distinguishes it from a later bucket with the same name
@@ -93,7 +93,10 @@ final class Mounts implements AutoCloseable {
                 .build());
     }
 
-    /** Returns the storage for new buckets: the configured primary, or the only one. */
+    /**
+     * Returns the remote storage for new buckets: the configured primary, or the only storage if just one is
+     * configured.
+     */
     String primaryStorage() throws IOException {
         String primary = mapping().getPrimaryBucketStorageName();
         if (!primary.isEmpty()) return primary;

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes the objects of removed files. The content of a file that was never read exists only in its object, so if the
- * file was merely renamed, its content is fetched first. If the new name is unknown, the object is kept.
+ * Deletes the remote objects of removed files. An uncached file's content exists only in its remote object, so if the
+ * file was only moved out of the mount, its content is fetched first. If the new path is unknown, the object is kept.
  */
 final class ObjectDeletion {
     private static final Logger LOG = LoggerFactory.getLogger(ObjectDeletion.class);
@@ -49,7 +49,8 @@ final class ObjectDeletion {
         // Files that were removed by unmounting the directory must not be deleted from remote storage.
         Optional<Entry> directory = filer.find(mount.get());
         if (directory.isEmpty() || !isAfterMount(change, directory.get().getAttributes())) return;
-        // All hard links to a file share its object metadata, which may refer to a different link.
+        // Hard links share their remote object metadata, which may describe another link's object, so locate the object
+        // by path.
         boolean isLink = !file.getHardLinkId().isEmpty();
         Location object = (isLink ? now.locate(removed.path()) : now.locate(removed.path(), file)).orElseThrow();
         if (isUnreferenced(change, file, object)) deleteIfSame(object, etag);
@@ -63,8 +64,8 @@ final class ObjectDeletion {
     }
 
     /**
-     * Returns whether the change happened after the mount. SeaweedFS stores the mount time with one-second precision,
-     * so changes within that second are ignored.
+     * Returns whether the change happened after the directory was mounted. SeaweedFS stores the mount time with
+     * one-second precision, so changes within that second are ignored.
      */
     private static boolean isAfterMount(Change change, FuseAttributes directory) {
         if (directory.getCrtimeNs() == 0) return change.timeNanos() / EpochNanos.PER_SECOND > directory.getCrtime();
@@ -86,7 +87,7 @@ final class ObjectDeletion {
     }
 
     /**
-     * Detaches a file that has left the mounted directory from its object.
+     * Detaches a file from its remote object after it was moved out of the mounted directory.
      *
      * @return false if the file no longer exists
      */

@@ -55,7 +55,7 @@ record RemoteEntryUpdater(FilerClient filer) {
                 true);
     }
 
-    /** Replaces the file's content with the object's. */
+    /** Makes the file remote-only, discarding its local content in favor of the remote object's. */
     Outcome adoptRemoteContent(String path, Entry file, Location location, RemoteObject object) throws IOException {
         Entry.Builder replaced = ContentAttributes.remove(withObjectAttribute(file, location))
                 .clearChunks()
@@ -140,7 +140,7 @@ record RemoteEntryUpdater(FilerClient filer) {
         WriteCondition.Builder same = WriteCondition.newBuilder()
                 .addClauses(Clause.newBuilder().setKind(Kind.IF_CHUNKS_EQUAL).addAllFids(ids));
         if (file.getContent().isEmpty()) return same.build();
-        // A chunk comparison cannot distinguish files with inline content.
+        // Files with inline content have no chunks to compare, so compare the ETag as well.
         Clause.Builder tag = Clause.newBuilder().setKind(Kind.IF_ETAG_MATCH);
         Optional.ofNullable(file.getExtendedMap().get(GATEWAY_TAG))
                 .ifPresent(known -> tag.addEtags(known.toStringUtf8()));

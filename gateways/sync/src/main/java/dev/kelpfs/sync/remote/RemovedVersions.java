@@ -7,8 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Object versions that were recently deleted or replaced locally. Remote storage may still hold one of them; this cache
- * distinguishes it from an object written by another client. Thread-safe.
+ * Cache of object versions that were recently deleted or replaced locally. Remote storage may still hold such a
+ * version, and it must not be mistaken for an object written by another client. Thread-safe.
  */
 final class RemovedVersions {
     private static final int MAX_ENTRIES = 10_000;
@@ -33,7 +33,7 @@ final class RemovedVersions {
     };
 
     synchronized void add(String object, Entry version) {
-        // A retried change only indicates that the path did not exist.
+        // A retried delete carries only the path, so there is no old version to record.
         if (version.getName().isEmpty()) return;
         versions.put(
                 new Version(

@@ -5,9 +5,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * ETags of objects whose files were recently overwritten locally, by path. An overwritten file loses its reference to
- * the old object, so the ETag is needed to distinguish a local overwrite from a remote one by another client.
- * Thread-safe.
+ * Cache of the remote ETags of recently overwritten files, by path. Overwriting a file drops its reference to the old
+ * remote object; the cached ETag identifies that object, so it is not mistaken for another client's write. Thread-safe.
  */
 final class ReplacedObjects {
     private static final int MAX_ENTRIES = 10_000;

@@ -21,8 +21,8 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * Writes changes in one mounted directory back to its bucket: first those since the last run, then each new change,
- * until closed. Thread-safe.
+ * Writes changes in one mounted directory back to its bucket. Catches up on the changes since the last run, then
+ * follows new changes until closed. Thread-safe.
  */
 public final class WriteBack implements AutoCloseable {
     private static final int PARALLEL = 32;
@@ -78,7 +78,10 @@ public final class WriteBack implements AutoCloseable {
         return new WriteBack(follower, mounts, scope.directory());
     }
 
-    /** Returns the key that SeaweedFS uses: {@code remote.sync.} followed by the second four bytes of the digest. */
+    /**
+     * Returns the offset key that SeaweedFS uses: {@code remote.sync.} followed by bytes 4 to 7 of the directory's MD5
+     * digest.
+     */
     static ByteString offsetKey(String directory) {
         byte[] digest = Md5.of(directory.getBytes(StandardCharsets.UTF_8));
         return ByteString.copyFromUtf8("remote.sync.").concat(ByteString.copyFrom(digest, 4, 4));

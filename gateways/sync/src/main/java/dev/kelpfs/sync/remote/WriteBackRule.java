@@ -30,7 +30,7 @@ final class WriteBackRule {
             return Action.UPLOAD;
         String known = file.getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY)
                 .toStringUtf8();
-        // Files mounted by SeaweedFS lack this attribute; their object key follows from the path.
+        // Files mounted by SeaweedFS lack this attribute; their object key is derived from the path.
         return known.isEmpty() || known.equals(target.attribute()) ? Action.NOTHING : Action.MOVE;
     }
 

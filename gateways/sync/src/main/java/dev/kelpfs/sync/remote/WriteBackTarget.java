@@ -97,7 +97,7 @@ final class WriteBackTarget implements ChangeTarget {
      * @param changedSeconds time of the change
      */
     private void put(Located file, long changedSeconds) throws IOException {
-        // The current entry already includes later changes, so their events will be no-ops.
+        // Read the current entry. It already reflects later changes, so their events will be no-ops.
         Optional<Entry> now = filer.find(file.path());
         if (now.isEmpty() || now.get().getIsDirectory()) return;
         Optional<Location> target = mounts.now().locate(file.path());
@@ -131,10 +131,10 @@ final class WriteBackTarget implements ChangeTarget {
     }
 
     /**
-     * Returns whether another client replaced the object after the local change. If so, the file adopts the object's
-     * content.
+     * Returns whether another client replaced the object after the local change. If so, the file's content is replaced
+     * with the object's.
      *
-     * @param file the file as of the change; it may have been uploaded before a crash
+     * @param file the file as of the change; this version may already have been uploaded before a crash
      */
     private boolean isSuperseded(RemoteStorage storage, Located file, Entry entry, Location target, long changedSeconds)
             throws IOException {
@@ -177,7 +177,7 @@ final class WriteBackTarget implements ChangeTarget {
             case STORED -> {}
             case DELETED -> deletion.deleteIfSame(target, object.etag());
             case CHANGED -> {
-                // The event for that change will follow.
+                // The file changed during the upload; its change event will trigger another upload.
                 Optional<Entry> now =
                         filer.find(path).filter(file -> !file.getIsDirectory() && !EntryContent.isRemoteOnly(file));
                 if (now.isPresent()) entryUpdater.markStale(path, now.get(), target, object);

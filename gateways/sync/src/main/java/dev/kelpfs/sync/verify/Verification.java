@@ -30,9 +30,9 @@ public final class Verification {
     public record Side(FilerClient filer, String directory) {}
 
     /**
-     * Totals.
+     * Comparison totals.
      *
-     * @param recent files that were skipped because they were modified recently
+     * @param recent number of files that were skipped because they were modified recently
      */
     public record Summary(long directories, long files, long recent, Map<Kind, Long> differences) {
         public boolean isEqual() {

@@ -24,9 +24,9 @@ public final class IfHeader {
     private record Condition(boolean isNegated, boolean isTag, String value) {}
 
     /**
-     * Conditions that must all hold.
+     * A list of conditions that must all hold.
      *
-     * @param resource URL that they apply to; empty for the request URL
+     * @param resource the URL that the conditions apply to; empty for the request URL
      */
     private record Conditions(String resource, List<Condition> all) {}
 

@@ -9,7 +9,7 @@ import dev.kelpfs.webdav.xml.DavElement;
  * @param owner XML that identifies the client; may be empty
  */
 record LockDocument(boolean isShared, String owner) {
-    /** Kept small because every request reads all locks. */
+    /** Maximum length of the lock owner. Kept small because every request reads all locks. */
     private static final int MAX_OWNER_CHARACTERS = 1000;
 
     /**

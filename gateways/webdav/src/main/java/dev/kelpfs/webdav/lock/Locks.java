@@ -11,7 +11,7 @@ import java.util.function.Function;
 public record Locks(List<Lock> all, long nowSeconds) {
     private static final int LOCKED = 423;
 
-    /** The lock tokens submitted with a request, and the identity that must hold them. */
+    /** The lock tokens submitted with a request, and the identity that submitted them. */
     public record Submitted(Collection<String> tokens, String holder) {}
 
     public Locks {

@@ -50,7 +50,7 @@ final class DeadProperties {
     }
 
     /**
-     * Enforces the size limit, which exists because an entry is always read in full.
+     * Enforces the size limit on dead properties. The limit is needed because an entry is always read in full.
      *
      * @throws HttpException 507 if the properties are too large
      */

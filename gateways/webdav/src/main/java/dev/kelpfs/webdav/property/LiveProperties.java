@@ -40,7 +40,7 @@ public final class LiveProperties {
             .map(XmlName::dav)
             .toList();
     private static final XmlName WINDOWS_TIME = new XmlName("urn:schemas-microsoft-com:", "Win32LastModifiedTime");
-    /** Set by ownCloud clients, in seconds since the epoch. */
+    /** Property through which ownCloud clients set the modification time, in seconds since the epoch. */
     private static final XmlName SYNC_TIME = XmlName.dav("lastmodified");
 
     private static final long MAX_EPOCH_SECOND = 253_402_300_799L;
@@ -55,7 +55,7 @@ public final class LiveProperties {
      */
     public record Source(EntryPath path, Entry entry, String tag, Locks locks, Function<EntryPath, String> address) {}
 
-    /** Returns the element's content, or empty if the entry has no such property. */
+    /** Returns a live property's value as XML, or empty if the entry has no such property. */
     static Optional<String> value(Source source, XmlName name) {
         if (name.equals(WINDOWS_TIME)) return Optional.of(date(source.entry));
         if (!NAMES.contains(name)) return Optional.empty();

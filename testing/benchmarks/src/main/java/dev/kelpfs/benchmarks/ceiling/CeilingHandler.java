@@ -14,7 +14,7 @@ import io.netty.util.ReferenceCountUtil;
 
 /** Responds to every complete request with the same bytes. */
 final class CeilingHandler extends ChannelInboundHandlerAdapter {
-    /** Shared by all connections and never released. */
+    /** The response body, shared by all connections and never released. */
     private static final ByteBuf BODY = Unpooled.unreleasableBuffer(Unpooled.directBuffer(CeilingServer.BODY_BYTES)
             .writeZero(CeilingServer.BODY_BYTES)
             .asReadOnly());

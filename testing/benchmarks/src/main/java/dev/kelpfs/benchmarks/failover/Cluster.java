@@ -30,7 +30,10 @@ import java.util.stream.Collectors;
  */
 final class Cluster implements AutoCloseable {
     static final int SERVERS = 3;
-    /** Generous, because a million volumes can take minutes. */
+    /**
+     * Timeout for awaited conditions. It is generous because a cluster with a million volumes can take minutes to
+     * start.
+     */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
@@ -164,7 +167,7 @@ final class Cluster implements AutoCloseable {
         }
     }
 
-    /** Waits until a master accepts connections. Uses little CPU, so as not to slow down its startup. */
+    /** Waits until a master accepts connections. Uses little CPU, so as not to slow down the master's startup. */
     void awaitOpen(int index) throws InterruptedException {
         InetSocketAddress address = new InetSocketAddress(
                 InetAddress.getLoopbackAddress(), masterPorts.get(index).http());

@@ -14,7 +14,7 @@ import java.util.concurrent.Callable;
 public final class FailoverHarness {
     private static final long START_MILLIS = 6_000;
     private static final long CONVERGENCE_MILLIS = 10_000;
-    /** Number of rounds for failures with a slow recovery. */
+    /** Maximum number of rounds for scenarios that take long to recover from. */
     private static final int FEW_ROUNDS = 3;
 
     private final FailoverOptions options;
@@ -49,7 +49,7 @@ public final class FailoverHarness {
             System.exit(new FailoverHarness(options, Ticker.system(), client).run() ? 0 : 1);
         } catch (Throwable failed) {
             failed.printStackTrace();
-            // The simulated servers' threads would otherwise keep the process alive.
+            // Exit explicitly, because the simulated servers' threads would keep the process alive.
             System.exit(1);
         }
     }

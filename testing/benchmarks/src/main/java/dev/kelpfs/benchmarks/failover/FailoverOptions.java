@@ -8,10 +8,10 @@ import java.util.List;
  * Command-line options.
  *
  * @param weed the launcher under test
- * @param rounds number of leaders to kill, and to stop, per deployment
+ * @param rounds number of leader failures to measure, per failure type and deployment
  * @param fresh number of starts from empty directories, per deployment
- * @param volumes number of volumes in the restarted or large cluster; 0 skips the restart
- * @param restarts number of times to restart that cluster
+ * @param volumes number of volumes in the restart or large-cluster scenario; 0 skips the restart scenario
+ * @param restarts number of restarts in the restart scenario
  * @param deployments process layouts to measure
  * @param servers number of simulated volume servers in a large cluster; if nonzero, only that cluster is measured
  * @param only large-cluster scenarios to run; empty for all

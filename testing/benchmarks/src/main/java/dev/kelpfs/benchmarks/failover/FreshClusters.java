@@ -10,8 +10,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Starts clusters from empty directories and times the first assign request on two masters. Each request is sent as
- * soon as the port is open and is never retried.
+ * Starts clusters from empty directories and times the first assign request to each of two masters. Each request is
+ * sent as soon as the master's port is open and is never retried.
  */
 final class FreshClusters {
     private final Path weed;
@@ -50,7 +50,7 @@ final class FreshClusters {
         return replicatedMillis;
     }
 
-    /** Returns the number of first requests that failed. */
+    /** Returns the number of initial assign requests that failed. */
     int failures() {
         return failures;
     }
@@ -63,7 +63,7 @@ final class FreshClusters {
         }
     }
 
-    /** Returns the elapsed milliseconds, or -1 if the single request did not get an id. */
+    /** Sends one assign request and returns the milliseconds since startup, or -1 if the request failed. */
     private long firstId(Cluster cluster, Curl curl, int master, String query, long startNanos)
             throws InterruptedException {
         cluster.awaitOpen(master);

@@ -21,9 +21,12 @@ import java.util.regex.Pattern;
 /** Three real masters and many simulated volume servers, with repeated fault injection. Not thread-safe. */
 final class LargeCluster implements AutoCloseable {
     private static final byte[] CONTENT = new byte[1024];
-    /** Settle time between two failures. */
+    /** Time to let the cluster settle between two injected failures. */
     private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
-    /** Additional settle time per volume: follower masters prepare to take over, and one of them has just restarted. */
+    /**
+     * Additional settle time per volume, so that the follower masters, including the one that just restarted, are ready
+     * to take over.
+     */
     private static final Duration SETTLE_TIME_PER_VOLUME = Duration.ofNanos(25_000);
 
     private static final Duration IDLE = Duration.ofSeconds(20);
@@ -41,9 +44,9 @@ final class LargeCluster implements AutoCloseable {
     /**
      * Measurements for one failure.
      *
-     * @param writeMillis time from the failure to the first successful Kelp client write that started after it
+     * @param writeMillis time from the failure until a new Kelp client write succeeded
      * @param convergenceMillis time until the leader knew which servers were up
-     * @param cpuMillis leader CPU time until then
+     * @param cpuMillis CPU time that the leader used until convergence
      * @param residentBytes the leader's peak resident memory
      * @param lookups number of lookups of an unaffected volume on a surviving master
      */
@@ -94,9 +97,9 @@ final class LargeCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until all servers are connected to the leader, and every master finds the last volume.
+     * Waits until all servers are connected to the leader and every master can look up the last volume.
      *
-     * @return the leader
+     * @return the leader's index
      */
     private int awaitConverged() throws InterruptedException {
         int leader = awaitConnected();
@@ -156,8 +159,8 @@ final class LargeCluster implements AutoCloseable {
     }
 
     /**
-     * Kills the servers in one rack and restarts them afterwards. The loss counts as detected once the leader finds
-     * none of their volumes.
+     * Kills the servers in one rack and restarts them afterwards. The failure counts as detected once lookups of the
+     * rack's volumes fail on the leader.
      */
     Outage killRack() throws Exception {
         int leader = settledLeader();

@@ -28,7 +28,10 @@ final class ManyVolumes {
 
     private ManyVolumes() {}
 
-    /** Per-restart times until the next write succeeds, and until every master finds every volume. */
+    /**
+     * Results for each restart: the time until a write succeeds, and the time until every master can look up every
+     * volume.
+     */
     record Results(List<Long> writeMillis, List<Long> foundMillis) {}
 
     static Results measure(

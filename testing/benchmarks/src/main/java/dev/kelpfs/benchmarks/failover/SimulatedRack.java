@@ -37,9 +37,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.stream.IntStream;
 
 /**
- * A group of diskless volume servers that start and fail together. Each sends real heartbeats over dedicated
- * connections and has a distinct address in 127.0.0.0/8. All of them respond to pings, report disk status, and accept
- * uploads but discard the data. Not thread-safe.
+ * A rack of simulated, diskless volume servers that start and fail together. Each server sends real heartbeats over
+ * dedicated connections and has a distinct address in 127.0.0.0/8. The servers respond to pings, report disk status,
+ * and accept uploads but discard the data. Not thread-safe.
  */
 final class SimulatedRack implements AutoCloseable {
     private static final int ADDRESSES_PER_BLOCK = 250;
@@ -118,7 +118,7 @@ final class SimulatedRack implements AutoCloseable {
                         .toArray(CompletableFuture[]::new))
                 .join();
         loops.clear();
-        // A loop may have opened a connection just before it stopped.
+        // Close the channels again: a heartbeat loop may have opened a connection just before it stopped.
         channels.forEach(RpcChannels::close);
         channels.clear();
     }

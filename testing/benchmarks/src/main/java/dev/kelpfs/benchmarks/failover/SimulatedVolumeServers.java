@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** Many diskless volume servers in ten racks. Each volume is on exactly one server. Not thread-safe. */
+/**
+ * A fleet of simulated, diskless volume servers in ten racks. Each volume is on exactly one server. Not thread-safe.
+ */
 public final class SimulatedVolumeServers implements AutoCloseable {
     private static final int RACKS = 10;
 

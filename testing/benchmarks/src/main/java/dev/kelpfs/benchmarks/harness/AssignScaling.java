@@ -23,8 +23,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Compares assign requests on a master with 1,000 volumes on 10 simulated servers against one with a million volumes on
- * 1,000.
+ * Compares assign performance on two masters: one with 1,000 volumes on 10 simulated servers, and one with a million
+ * volumes on 1,000 servers.
  */
 final class AssignScaling {
     private static final String HOST = "127.0.0.1";
@@ -52,7 +52,10 @@ final class AssignScaling {
 
     /** Results of one round. */
     record Round(Rate few, Rate many) {
-        /** Returns the ratio of CPU times, which is used because the machine may be shared. */
+        /**
+         * Returns the ratio of CPU time per request, large cluster to small. CPU time is compared instead of throughput
+         * because the machine may be shared.
+         */
         double cpuRatio() {
             return many.cpuMicros / few.cpuMicros;
         }

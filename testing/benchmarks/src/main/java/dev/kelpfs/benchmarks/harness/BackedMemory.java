@@ -15,7 +15,7 @@ final class BackedMemory {
 
     private BackedMemory() {}
 
-    /** Touches this much memory, up to 2 GiB, and frees it immediately. */
+    /** Touches the given number of bytes, up to 2 GiB, and frees the memory immediately. */
     static void preTouch(long bytes) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment memory = arena.allocate(Math.min(bytes, MAX_BYTES));

@@ -74,7 +74,7 @@ final class ComparedTimes {
         row(name, text("%.0f MB", bytes / 1e6), text("<= %.0f MB", maxRatio), bytes / 1e6 > maxRatio ? "MISSED" : "");
     }
 
-    /** Adds a row and also prints it immediately, since the next one may take minutes. */
+    /** Adds a row and also prints it immediately, since the next measurement may take minutes. */
     private void row(String... cells) {
         System.out.println(String.join(" | ", cells));
         table.row(cells);

@@ -26,7 +26,7 @@ public final class EcReads {
 
     private EcReads() {}
 
-    /** Files per second in one round. */
+    /** Read throughput in one round, in files per second. */
     public record Rates(double plain, double erasureCoded) {}
 
     /**

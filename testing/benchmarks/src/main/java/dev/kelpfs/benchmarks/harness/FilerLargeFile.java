@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Compares one large file by path with 64 MiB files by id, transferred as in {@code bench large}. */
+/**
+ * Compares the throughput of one large file accessed by path with that of 64 MiB files accessed by id. Transfers work
+ * as in {@code bench large}.
+ */
 final class FilerLargeFile {
     private static final int PIECE_BYTES = 64 << 20;
     private static final double MIB = 1 << 20;

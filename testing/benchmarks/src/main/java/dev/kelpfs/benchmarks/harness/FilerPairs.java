@@ -15,13 +15,13 @@ import java.time.InstantSource;
 import java.util.List;
 
 /**
- * A/B benchmark of small files by path and over S3. Alternates between two checkouts, each running all servers in one
- * process.
+ * A/B benchmark of small-file access by path and over S3. Alternates between two builds, each running all servers in
+ * one process.
  */
 final class FilerPairs {
     private static final int FILE_BYTES = 4 << 10;
     private static final int FILES_TO_READ = 3_000;
-    /** Exceeds the number of files that can be stored per second. */
+    /** Number of new file names to generate per second of load; more than the server can store. */
     private static final int FRESH_PER_SECOND = 20_000;
 
     private static final int WARM_UPS = 4;
@@ -38,7 +38,7 @@ final class FilerPairs {
         this.content = seed.bytes(FILE_BYTES);
     }
 
-    /** One checkout's processes and workloads. */
+    /** The processes and workloads of one of the two builds. */
     private final class Side implements AutoCloseable {
         private final S3Servers servers;
         private final S3Requests objects;

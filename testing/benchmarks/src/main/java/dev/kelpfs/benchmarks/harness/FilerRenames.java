@@ -48,8 +48,8 @@ final class FilerRenames {
             for (int i = 0; i < rounds; i++) {
                 empty.add(rename(client, "empty", WARM_UP + i));
                 full.add(rename(client, "full", i));
-                // Blocks until followers have seen every file's new path; otherwise the next rename would wait for
-                // that.
+                // This write blocks until followers have seen every file's new path, so that the wait is not charged to
+                // the next rename.
                 create(client, "/full-" + (i + 1), "last", FILE_MODE);
             }
             double ratio = Medians.of(full, millis -> millis) / Medians.of(empty, millis -> millis);

@@ -29,13 +29,16 @@ import java.util.random.RandomGenerator;
 final class FilerSmallFiles {
     private static final int FILES_TO_READ = 5_000;
     private static final int DIRECTORIES = 200;
-    /** Exceeds the number of files that can be stored per second. A quarter of it suffices for writes by path. */
+    /**
+     * Number of new file ids to prepare per second of load; more than the server can store. Writes by path need only a
+     * quarter as many names.
+     */
     private static final int FRESH_PER_SECOND = 120_000;
 
     private static final Duration WARM_UP = Duration.ofSeconds(8);
     /**
-     * Uploading by path runs a lot of code, which takes a minute to JIT-compile when the JVM shares two cores with the
-     * load generator.
+     * Number of extra warm-up runs for uploads by path. That code path takes a minute to JIT-compile when the JVM
+     * shares two cores with the load generator.
      */
     private static final int PUT_WARM_UPS = 7;
 

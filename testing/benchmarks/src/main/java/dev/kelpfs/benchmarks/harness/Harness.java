@@ -59,7 +59,7 @@ public final class Harness {
         try (HttpFiles http = new HttpFiles();
                 TestDirectory directory = TestDirectory.create("bench")) {
             StartupProbe small = new StartupProbe(http, ticker, options.weed());
-            // The first start is not measured, because it generates missing files and reads everything from disk.
+            // Discard the first start, which has to generate missing files and runs with a cold page cache.
             small.startToFirstFile(content);
             for (int i = 0; i < options.rounds(); i++) starts.add(small.startToFirstFile(content));
             long version = small.versionPeakBytes();

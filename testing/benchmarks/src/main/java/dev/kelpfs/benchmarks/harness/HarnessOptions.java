@@ -13,9 +13,9 @@ import java.util.Set;
  * @param rounds number of rounds; the table shows medians
  * @param seconds duration of one measurement
  * @param connections number of keep-alive connections
- * @param ownLoad whether to use the built-in load generator even if wrk is installed
+ * @param useBuiltInLoad whether to use the built-in load generator even if wrk is installed
  * @param directory parent of the data directories, on the disk under test
- * @param against the baseline launcher, for {@link PairsHarness}
+ * @param baseline the baseline launcher, for {@link PairsHarness}
  */
 record HarnessOptions(
         Path weed, int rounds, int seconds, int connections, boolean ownLoad, Path directory, Optional<Path> against) {

@@ -23,7 +23,7 @@ final class HttpFiles implements AutoCloseable {
             .connectTimeout(TIMEOUT)
             .build();
 
-    /** A range of consecutive ids in one volume, and the volume's server. */
+    /** A range of consecutive file ids in one volume, and the address of the server that holds the volume. */
     record Range(FileId first, int count, String url) {
         List<FileId> ids() {
             List<FileId> ids = new ArrayList<>(count);

@@ -134,7 +134,7 @@ public final class LargeHarness {
     }
 
     private static void copy(Path file, Path target) throws Exception {
-        // Delete first, because an upload also creates a new file.
+        // Delete the target first, so that the copy creates a new file just as an upload does.
         Files.deleteIfExists(target);
         Files.copy(file, target, StandardCopyOption.COPY_ATTRIBUTES);
         MessageDigest.getInstance("MD5").digest(Files.readAllBytes(target));

@@ -1,6 +1,6 @@
 package dev.kelpfs.benchmarks.harness;
 
-/** Workload types in table order, each with its required percentage of the ceiling's rate. */
+/** Workload types in table order, each with its throughput target as a percentage of the Netty baseline. */
 enum LoadKind {
     CEILING("ceiling: Netty, 1 KiB from memory", 0, 0),
     GET("GET 1 KiB, warm", 70, 80),

@@ -7,7 +7,8 @@ import java.util.Locale;
 
 /**
  * Measures machine speed with a fixed single-core computation. A virtual machine's speed can vary by a factor of two
- * within minutes, so results are comparable only if this time is similar. Not thread-safe.
+ * within minutes, so two benchmark runs are comparable only if this computation took a similar time in both. Not
+ * thread-safe.
  */
 public final class MachineSpeed {
     private static final int STEPS = 200_000_000;

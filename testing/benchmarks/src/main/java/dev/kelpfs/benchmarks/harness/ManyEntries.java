@@ -40,7 +40,7 @@ final class ManyEntries {
     private static final double MAX_RATIO = 1.5;
     private static final int MAX_MEGABYTES = 250;
     private static final double MEGABYTE = 1e6;
-    /** Odd, so that its multiples modulo a power of two form a scrambled permutation. */
+    /** Multiplier that scrambles entry numbers. It is odd, so multiplication modulo 2^32 is a permutation. */
     private static final long STEP = 0x9E3779B1L;
 
     private final Namespace namespace;
@@ -53,7 +53,7 @@ final class ManyEntries {
         this.count = count;
     }
 
-    /** Runs the benchmark in a new process with a server's JVM flags. */
+    /** Runs the benchmark in a new process with the same JVM flags as a server. */
     static void measure(Path directory, int count, MarkdownTable table) throws IOException, InterruptedException {
         System.out.println("entries: writing " + count);
         List<String> command = new ArrayList<>();
@@ -132,7 +132,7 @@ final class ManyEntries {
     }
 
     private void run() throws Exception {
-        // The first entries warm up the process, so that its fixed overhead is not counted.
+        // Warm up before the first memory sample, so that the process's fixed overhead is not counted.
         int warmupCount = Math.min(100_000, count / 10);
         write(0, warmupCount);
         long before = resident();
@@ -196,12 +196,12 @@ final class ManyEntries {
                 .build();
     }
 
-    /** Returns the name that is followed by exactly this many entries. */
+    /** Returns the name after which exactly {@code remaining} entries follow in sort order. */
     private String nameBeforeLast(int left) {
         List<String> sorted = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             String name = name(i);
-            // Names are evenly distributed, so the last ones start with f.
+            // Names are uniformly distributed hex strings, so only those starting with f need to be sorted.
             if (name.startsWith(count > 1_000_000 ? "fff" : "f")) sorted.add(name);
         }
         sorted.sort(null);

@@ -73,7 +73,7 @@ public final class ManyFilesHarness {
                 : new MarkdownTable("", text("%,d files", options.files()));
         rows.forEach((name, cells) -> {
             List<String> row = new ArrayList<>(List.of(name));
-            // Rows that compare the two runs have a value only for the larger one.
+            // A row that compares the two runs has a single value, which belongs in the larger run's column.
             if (options.files() > FEW_FILES && cells.size() == 1) row.add("");
             row.addAll(cells);
             table.row(row.toArray(String[]::new));
@@ -114,7 +114,7 @@ public final class ManyFilesHarness {
     private void store(ManyFiles files) throws IOException {
         if (options.kept().isEmpty()) {
             step("storing " + text("%,d files", files.files()));
-            row("appended by one thread", "%,.0f/s", files.fill(ticker));
+            row("single-threaded append rate", "%,.0f/s", files.fill(ticker));
             return;
         }
         Path kept = options.kept().get().resolve(Long.toString(files.files()));
@@ -143,8 +143,8 @@ public final class ManyFilesHarness {
         for (int i = 0; i < ManyFiles.VOLUMES; i++)
             oneOfEach.add(target(files, files.files() / ManyFiles.VOLUMES * i + 1));
         server.awaitReads(startNanos, oneOfEach);
-        row("start, cold page cache", "%.1f s", seconds(ticker.since(startNanos)));
-        row("  CPU time of cold start", "%.1f s", seconds(server.cpuTime()));
+        row("startup time, cold page cache", "%.1f s", seconds(ticker.since(startNanos)));
+        row("  startup CPU time, cold page cache", "%.1f s", seconds(server.cpuTime()));
 
         Path targets = directory.resolve("targets");
         Set<String> chosen = new LinkedHashSet<>();
@@ -183,7 +183,7 @@ public final class ManyFilesHarness {
         step("reading at a steady rate");
         steady("max read latency", reads, () -> ticker.sleep(STEADY_DURATION));
 
-        step("vacuuming a volume with one third deleted, under read load");
+        step("vacuuming a volume with 1/3 of its files deleted, under read load");
         ManyFilesServer.VacuumTimes[] vacuum = new ManyFilesServer.VacuumTimes[1];
         before = server.cpuTime();
         steady("max read latency during vacuum", reads, () -> vacuum[0] = server.vacuum(1));
@@ -194,12 +194,12 @@ public final class ManyFilesHarness {
 
         step("killing and restarting the server");
         server.kill();
-        row("start after kill -9", "%.1f s", seconds(server.start(oneOfEach)));
-        row("  CPU time of start after kill -9", "%.1f s", seconds(server.cpuTime()));
+        row("startup time after kill -9", "%.1f s", seconds(server.start(oneOfEach)));
+        row("  startup CPU time after kill -9", "%.1f s", seconds(server.cpuTime()));
         compare(server, files, random);
         step("stopping and restarting the server");
         row("stop", "%.1f s", seconds(server.stop()));
-        row("start after clean shutdown", "%.1f s", seconds(server.start(oneOfEach)));
+        row("startup time after clean shutdown", "%.1f s", seconds(server.start(oneOfEach)));
         row("longest JVM safepoint pause", "%.1f ms", server.longestPause().toNanos() / 1e6);
         return resident;
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param weed the launcher under test
  * @param files number of files on the larger server
  * @param directory parent of the data directories, on the disk under test; each file takes 72 bytes
- * @param kept directory on the same disk in which files are cached for the next run; empty to regenerate them
+ * @param cacheDirectory directory on the same disk in which files are cached for the next run; empty to regenerate them
  */
 record ManyFilesOptions(Path weed, long files, Path directory, Optional<Path> kept) {
     private static final long DEFAULT_FILES = 10_000_000;

@@ -66,7 +66,7 @@ final class ManyFilesServer implements AutoCloseable {
                         "-ip=" + HOST,
                         "-port=" + masterPorts.http(),
                         "-mdir=" + directory.resolve("mdir"),
-                        // The benchmark triggers its own vacuum.
+                        // Keep the master from vacuuming automatically; the benchmark triggers the vacuum itself.
                         "-garbageThreshold=0.9")));
         this.volume = launch();
     }

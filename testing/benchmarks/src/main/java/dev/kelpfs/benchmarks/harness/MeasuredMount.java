@@ -12,7 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * Runs {@code weed mount} in a benchmark directory. The directory can be deleted afterwards, however the process exits.
+ * Runs {@code weed mount} in a benchmark directory, and ensures that the directory can be deleted afterwards even if
+ * the process crashes.
  */
 final class MeasuredMount implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
@@ -67,8 +68,8 @@ final class MeasuredMount implements AutoCloseable {
     }
 
     /**
-     * Kills the mount and force-unmounts it. A crashed mount process is replaced by a new one, which would wait for the
-     * filer.
+     * Kills the mount process and force-unmounts the directory. Otherwise the killed process would be respawned and
+     * would hang waiting for the filer.
      */
     @Override
     public void close() {

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The processes under test: ceiling, master and volume server, with default memory limits and enough slots for all
- * volumes of one collection.
+ * The processes under test: the Netty baseline server, a master and a volume server. They use default memory limits and
+ * have enough slots for all volumes of one collection.
  */
 final class MeasuredServers implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
@@ -34,7 +34,7 @@ final class MeasuredServers implements AutoCloseable {
     private final Process volume;
 
     /** A process and its HTTP address. */
-    @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
+    @SuppressWarnings("AvoidCommonTypeNames") // Shadowing java.lang.Process is harmless, because this class does not use it.
     record Process(ManagedProcess process, InetSocketAddress address) {}
 
     private MeasuredServers(HttpFiles http, Path weed, TestDirectory directory) throws InterruptedException {

@@ -27,7 +27,7 @@ final class MountedBucketReads {
     /**
      * Creates the benchmark.
      *
-     * @param local the cluster that mounts a bucket of the remote one
+     * @param local the cluster that mounts a bucket from {@code remote}
      */
     MountedBucketReads(Path weed, TestDirectory directory, S3Servers local, S3Servers remote, Ticker ticker) {
         this.weed = weed;

@@ -86,7 +86,7 @@ final class MountedLargeFile {
         try (InputStream in = Files.newInputStream(file)) {
             long count = 0;
             for (int n = in.read(into); n >= 0; n = in.read(into)) count += n;
-            if (count != (long) pieces * PIECE_BYTES) throw new IOException("read " + count + " bytes");
+            if (count != (long) pieces * PIECE_BYTES) throw new IOException("short read: got " + count + " bytes");
         }
     }
 

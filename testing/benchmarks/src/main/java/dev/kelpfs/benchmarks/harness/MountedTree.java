@@ -20,7 +20,8 @@ final class MountedTree {
     private static final int CONNECTIONS = 16;
     private static final double MAX_RATIO = 3;
     /**
-     * Compares only sizes and timestamps, because inodes differ from those of the tree from which the index was built.
+     * Git command prefix that compares only sizes and timestamps, because the index is built from the local tree, whose
+     * inodes differ from the mount's.
      */
     private static final String GIT =
             "git --no-optional-locks -c core.checkStat=minimal -c core.trustctime=false --git-dir=tree.git --work-tree=";
@@ -43,7 +44,7 @@ final class MountedTree {
         byte[] content = new byte[FILE_BYTES];
         new SplittableRandom(3).nextBytes(content);
         store(http, filer, content);
-        // Directory listings also fetch the timestamps of all files.
+        // List the tree first to cache the timestamps of all files.
         times.run(directory, "du -s writer/tree");
         for (int i = 0; i < FILES; i++) {
             Path local = directory.resolve("tree/" + name(i));

@@ -57,7 +57,7 @@ final class Nginx implements AutoCloseable {
     }
 
     private String settings(Path scratch) {
-        // Without this, the workers would run as a user with no access to the directory.
+        // When started as root, nginx would otherwise run its workers as a user with no access to the directory.
         String user = System.getProperty("user.name").equals("root") ? "user root;\n" : "";
         return user + """
                 daemon off;

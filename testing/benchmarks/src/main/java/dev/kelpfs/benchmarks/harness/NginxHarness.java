@@ -22,7 +22,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 
-/** Compares a volume server with nginx serving plain files, 256 per directory, under the same load of 1 KiB files. */
+/**
+ * Compares a volume server with nginx under the same load of 1 KiB files. nginx serves them as plain files, 256 per
+ * directory.
+ */
 public final class NginxHarness {
     private static final int FILES = 20_000;
     private static final int FILE_BYTES = 1024;

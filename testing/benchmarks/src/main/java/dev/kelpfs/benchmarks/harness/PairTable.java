@@ -7,9 +7,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Paired measurements of two checkouts, and their results table. Ratios are computed per pair. Not thread-safe. */
+/**
+ * Collects paired A/B measurements of two builds and renders them as a table. Ratios are computed per pair. Not
+ * thread-safe.
+ */
 final class PairTable {
-    /** One workload, run on both checkouts back to back. */
+    /** Samples of one workload, run back to back on the candidate and the baseline. */
     private record Pair(Sample candidate, Sample baseline) {
         double rateRatio() {
             return candidate.perSecond() / baseline.perSecond();
@@ -24,7 +27,7 @@ final class PairTable {
         }
     }
 
-    /** Runs a workload on one checkout. */
+    /** Runs a workload on one build. */
     @FunctionalInterface
     interface Run {
         Sample run() throws IOException, InterruptedException;
@@ -33,9 +36,9 @@ final class PairTable {
     private final Map<String, List<Pair>> pairs = new LinkedHashMap<>();
 
     /**
-     * Runs a workload on both checkouts, alternating the order each round.
+     * Runs a workload on both builds, alternating the order each round.
      *
-     * @param round 0 for the warm-up, which is discarded
+     * @param round the round number; round 0 is the warm-up and is discarded
      */
     void measure(String title, int round, Run candidate, Run baseline) throws IOException, InterruptedException {
         boolean isCandidateFirst = round % 2 == 0;

@@ -18,7 +18,10 @@ import java.util.List;
  */
 public final class PairsHarness {
     private static final int FILE_BYTES = 1024;
-    /** Long enough for JIT compilation to settle; shorter runs would compare startup behavior. */
+    /**
+     * Warm-up time, long enough for JIT compilation to settle. With less, the comparison would reflect startup
+     * behavior.
+     */
     private static final Duration WARM_UP = Duration.ofSeconds(20);
 
     private PairsHarness() {}
@@ -50,7 +53,10 @@ public final class PairsHarness {
         System.exit(table.failures() == 0 ? 0 : 1);
     }
 
-    /** Runs the by-id workloads. The ceiling server is identical on both sides, so it shows the noise level. */
+    /**
+     * Runs the workloads that access files by id. The Netty baseline server is identical in both builds, so its ratio
+     * shows the noise level.
+     */
     private static PairTable measure(HarnessOptions options, byte[] content) throws IOException, InterruptedException {
         PairTable table = new PairTable();
         try (HttpFiles http = new HttpFiles();

@@ -15,8 +15,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Presigns request targets for one S3 server, so that a generic load generator can send them. They are valid for one
- * day. Not thread-safe.
+ * Presigns URLs for one S3 server, so that a generic load generator can request them. The URLs are valid for one day.
+ * Not thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Signatures.
  */
@@ -68,7 +68,7 @@ final class PresignedUrls {
     }
 
     /**
-     * Returns the signed target of a request without parameters.
+     * Returns the presigned path and query for a request without parameters.
      *
      * @param path may contain only letters, digits and slashes
      */
@@ -77,7 +77,7 @@ final class PresignedUrls {
     }
 
     /**
-     * Returns the signed target of a request.
+     * Returns the presigned path and query for a request.
      *
      * @param parameters unencoded names and values
      */

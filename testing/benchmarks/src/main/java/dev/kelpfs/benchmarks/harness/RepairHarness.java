@@ -35,7 +35,7 @@ public final class RepairHarness {
         System.out.println("copying a 1 GiB volume");
         List<VolumeCopies.Times> copies = VolumeCopies.measure(options.weed(), options.rounds(), ticker);
         row(
-                "1 GiB as a gRPC stream, not stored",
+                "1 GiB gRPC stream, data discarded",
                 "%.2f s",
                 copies.stream().map(VolumeCopies.Times::stream).toList(),
                 "",

@@ -18,7 +18,9 @@ import java.util.Map;
 record Report(String title, Map<LoadKind, List<Sample>> samples, List<Duration> starts, Memory memory) {
     private static final double DECIMAL_MEGABYTE = 1e6;
 
-    /** Resident bytes of the servers after startup, and their peak under load. */
+    /**
+     * Resident memory in bytes: idle and peak for the volume server and the master, and peak for {@code weed version}.
+     */
     record Memory(long volumeIdle, long volumePeak, long masterIdle, long masterPeak, long versionPeak) {}
 
     /** Returns the number of failed requests across all rounds. */

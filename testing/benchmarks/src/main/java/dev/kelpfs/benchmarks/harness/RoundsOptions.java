@@ -5,7 +5,7 @@ import java.nio.file.Path;
 /**
  * Command-line options for benchmarks that take only a round count.
  *
- * @param weed the launcher under test
+ * @param weed path of the {@code weed} launcher under test
  */
 public record RoundsOptions(Path weed, int rounds) {
     private static final int DEFAULT_ROUNDS = 5;

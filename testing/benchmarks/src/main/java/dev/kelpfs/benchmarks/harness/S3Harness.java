@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Benchmarks the S3 gateway of {@code weed server -s3}: small objects versus files by id in the same process and versus
- * MinIO, a large object versus a large file by id, a long listing, and the memory used by idle clients.
+ * Benchmarks the S3 gateway of {@code weed server -s3}. Small objects are compared with access by file id and with
+ * MinIO, and a large object with a large file accessed by id. Also measures a large bucket listing and the memory used
+ * by idle clients.
  */
 public final class S3Harness {
     private static final int FILE_BYTES = 4 << 10;

@@ -53,7 +53,7 @@ final class S3Requests implements AutoCloseable {
         return server;
     }
 
-    /** Returns the signed target for one object. */
+    /** Returns the presigned path and query for one object. */
     String target(String method, String path) {
         return urls.target(method, path);
     }

@@ -115,7 +115,7 @@ final class S3Results {
     private String large() {
         MarkdownTable table = new MarkdownTable("", "median", "target", "");
         rates.forEach((kind, all) -> table.row(kind.title, text("%,.0f MiB/s", rate(kind)), "", ""));
-        // Storing a file by id takes both requests, so their times add up.
+        // Storing a file by id takes an assign request and a POST, so their times add up.
         double storedById = 1 / (1 / perSecond(Load.ASSIGN) + 1 / perSecond(Load.POST_BY_ID));
         share(table, "4 KiB GET vs. GET by file id", perSecond(Load.GET) / perSecond(Load.GET_BY_ID), MIN_GET_SHARE);
         share(table, "4 KiB PUT vs. one assign and one POST", perSecond(Load.PUT) / storedById, MIN_PUT_SHARE);

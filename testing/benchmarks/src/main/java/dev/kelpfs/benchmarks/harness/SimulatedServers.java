@@ -58,7 +58,7 @@ final class SimulatedServers implements AutoCloseable {
                     .sendHeartbeat(new StreamObserver<>() {
                         @Override
                         public void onNext(HeartbeatResponse response) {
-                            // The settings in the response matter only to real servers.
+                            // Ignore the response; its settings matter only to real servers.
                         }
 
                         @Override

@@ -20,7 +20,9 @@ final class SmallFileLoads {
     private static final int TEXTS_TO_READ = 5_000;
     private static final int TEXT_BYTES = 4 << 10;
     private static final String TEXT = "text/plain";
-    /** Exceeds what any of these servers can store per second, so that no id is written twice. */
+    /**
+     * Number of file ids to prepare per second of load. It exceeds any server's write rate, so no id is written twice.
+     */
     private static final int FRESH_IDS_PER_SECOND = 120_000;
 
     private static final String BOUNDARY = "kelp-bench-7f1c";

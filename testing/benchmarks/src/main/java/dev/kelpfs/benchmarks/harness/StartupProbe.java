@@ -53,8 +53,7 @@ final class StartupProbe {
                     } catch (IOException notYet) {
                         if (ticker.since(start).compareTo(TIMEOUT) > 0 || !server.isAlive()) {
                             throw new IOException(
-                                    "no file stored: " + notYet.getMessage() + "\n"
-                                            + server.log().tail(),
+                                    "failed to store the first file: " + notYet.getMessage() + "\n" + server.log().tail(),
                                     notYet);
                         }
                     }

@@ -143,7 +143,7 @@ final class SyncedFiles {
                     if (!name.isEmpty()) nanos.putIfAbsent(name, ticker.nanos());
                 }
             } catch (IOException closed) {
-                // The measurement is over. If the filer is down instead, the wait for the files reports it.
+                // Expected when the measurement ends. If the filer failed instead, await() times out and reports it.
             }
         }
 

@@ -48,7 +48,7 @@ final class TargetFiles {
         this.random = random;
     }
 
-    /** Writes at least {@code count} new ids. */
+    /** Assigns at least {@code count} new file ids and writes them to the list file. */
     void writeFresh(Path file, int count) throws IOException, InterruptedException {
         try (BufferedWriter out = Files.newBufferedWriter(file, StandardCharsets.US_ASCII)) {
             for (int written = 0; written < count; ) {

@@ -24,9 +24,9 @@ import java.util.TreeMap;
 public final class WarmupHarness {
     private static final int FILE_BYTES = 1024;
     private static final Duration WINDOW = Duration.ofSeconds(5);
-    /** Windows shown in the table, identified by their end time in seconds. */
+    /** Time windows shown in the table, identified by their end time in seconds. */
     private static final List<Integer> SHOWN = List.of(5, 10, 15, 20, 30, 60);
-    /** Windows after this time define the warm rate. */
+    /** Seconds after startup from which the server counts as warm. Later windows define the steady-state rate. */
     private static final int WARM_SECONDS = 60;
 
     private static final int LAST_SECONDS = 80;

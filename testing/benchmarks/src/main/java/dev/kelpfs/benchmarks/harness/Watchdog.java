@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Watchdog that aborts a benchmark if a server dies or no step completes for ten minutes. Needed because access to a
- * mounted directory blocks uninterruptibly on the mount process and the filer behind it. Thread-safe.
+ * Watchdog that aborts a benchmark if a server dies or no step completes for ten minutes. Without it, the benchmark
+ * would hang, because I/O on a mounted directory blocks uninterruptibly while the mount process or the filer is
+ * unresponsive. Thread-safe.
  */
 final class Watchdog implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
@@ -33,7 +34,7 @@ final class Watchdog implements AutoCloseable {
     }
 
     /**
-     * Starts watching a server, which must now stay alive.
+     * Starts watching a server; from now on, its exit aborts the benchmark.
      *
      * @param stopper stops the server and unblocks its callers
      */
@@ -65,7 +66,7 @@ final class Watchdog implements AutoCloseable {
         hasFailed = true;
         System.err.println("benchmark failed: " + reason);
         List.copyOf(servers.values()).forEach(Runnable::run);
-        // The blocked call now fails, so the benchmark thread cleans up and exits.
+        // Stopping the servers fails any blocked call, so give the benchmark thread time to clean up and exit.
         benchmarkThread.join(CLEANUP_TIMEOUT);
         System.exit(1);
     }

@@ -24,9 +24,9 @@ import org.openjdk.jmh.annotations.Warmup;
 
 /**
  * Measures an index's memory use and worst-case insert latency while it is filled with ascending or random keys. The
- * secondary results are the ones that matter: bytes per needle during the second half of the fill, and the slowest
- * insert. Each insert time is the minimum of three identical runs, to filter out machine noise. The longest raw time is
- * also reported.
+ * results are reported as JMH secondary metrics: bytes per needle during the second half of the fill, and the slowest
+ * insert. Each insert time is the minimum of three identical runs, to filter out machine noise. The longest unfiltered
+ * time is also reported.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -47,11 +47,11 @@ public class IndexSizeBenchmark {
     @State(Scope.Thread)
     @AuxCounters(AuxCounters.Type.EVENTS)
     public static class Counters {
-        /** Mean over the second half of the fill. */
+        /** Mean index bytes per needle over the second half of the fill. */
         public double bytesPerNeedle;
-        /** Maximum over the second half of the fill. */
+        /** Maximum index bytes per needle over the second half of the fill. */
         public double mostBytesPerNeedle;
-        /** Value after all inserts. */
+        /** Index bytes per needle after all inserts. */
         public double finalBytesPerNeedle;
 
         public double longestInsertMicros;

@@ -18,8 +18,8 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
 /**
- * Measures index memory for a very large number of small volumes. The secondary result, bytes per index, is the one
- * that matters.
+ * Measures index memory for a very large number of small volumes. The result is reported as a JMH secondary metric:
+ * bytes per index.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)

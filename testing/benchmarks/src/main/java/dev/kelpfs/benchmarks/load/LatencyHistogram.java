@@ -1,8 +1,8 @@
 package dev.kelpfs.benchmarks.load;
 
 /**
- * A latency histogram whose bucket width grows with the value, so that percentiles are accurate to 1/64. Not
- * thread-safe: use one per thread, and merge them with {@link #add} at the end.
+ * A log-linear latency histogram: bucket width grows with the value, so percentiles have a relative error of at most
+ * 1/64. Not thread-safe: use one per thread, and merge them with {@link #add} at the end.
  */
 final class LatencyHistogram {
     private static final int SUB_BITS = 6;

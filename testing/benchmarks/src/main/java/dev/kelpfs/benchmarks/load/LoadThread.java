@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /** One thread of the built-in load generator: a selector and its share of the connections. */
 final class LoadThread implements Callable<LoadThread.Count> {
-    /** Exceeds the length of any generated target. */
+    /** Buffer space reserved for the request target; larger than any target that the benchmarks generate. */
     private static final int MAX_TARGET_BYTES = 512;
 
     private static final long SELECT_MILLIS = 50;

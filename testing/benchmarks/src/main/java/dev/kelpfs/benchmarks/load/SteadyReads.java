@@ -14,12 +14,15 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
 
 /**
- * A client that reads at a fixed rate regardless of server behavior, and records latencies. Latency is measured from a
- * request's scheduled time, so a server pause counts against every request scheduled during it. Runs until
- * {@link #stop} is called.
+ * An open-loop client that reads at a fixed rate and records latencies. To avoid coordinated omission, latency is
+ * measured from a request's scheduled time, so a server pause counts against every request scheduled during it. Runs
+ * until {@link #stop} is called.
  */
 public final class SteadyReads {
-    /** Uses several connections, because each one is served by a single server thread. */
+    /**
+     * Number of connections. Several are needed to cover multiple server threads, because each connection is served by
+     * only one.
+     */
     private static final int CONNECTIONS = 4;
 
     private static final int BUFFER_BYTES = 16 * 1024;
@@ -44,8 +47,8 @@ public final class SteadyReads {
      *
      * @param failures number of non-2xx responses
      * @param maxNanos the highest latency
-     * @param clientDelayNanos the client's worst scheduling delay on a busy machine; this much of the highest latency
-     *     may be the client's own
+     * @param clientDelayNanos the client's worst scheduling delay; up to this much of {@code maxNanos} may be caused by
+     *     the client rather than the server
      */
     public record Result(
             long reads, long failures, long p50Nanos, long p99Nanos, long maxNanos, long clientDelayNanos) {}
@@ -112,7 +115,7 @@ public final class SteadyReads {
                 if (status / 100 != 2) failures++;
                 if (waited > SLOW_NANOS && waited > max && printed++ < MAX_PRINTED) {
                     System.out.printf(
-                            Locale.ROOT, "  waited %.0f ms after %.1f s%n", waited / 1e6, (from - start) / 1e9);
+                            Locale.ROOT, "  slow read: %.0f ms at t=%.1f s%n", waited / 1e6, (from - start) / 1e9);
                 }
                 max = Math.max(max, waited);
             }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** A workload's targets, partitioned among threads. */
+/** A workload's request targets (URL paths), partitioned among threads. */
 final class Targets {
     private final byte[][] lines;
     private final Workload.Order order;

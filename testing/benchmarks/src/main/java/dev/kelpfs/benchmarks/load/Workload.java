@@ -19,9 +19,9 @@ public record Workload(
         InetSocketAddress address, String method, Path targets, Order order, List<String> headers, byte[] body) {
     /** Order in which targets are selected. */
     public enum Order {
-        /** Random lines. */
+        /** Selects targets at random. */
         RANDOM,
-        /** All lines in order, repeatedly. */
+        /** Selects targets in file order, wrapping around at the end. */
         SEQUENTIAL
     }
 
@@ -40,12 +40,12 @@ public record Workload(
         return body.clone();
     }
 
-    /** Returns the part of the request before the target. */
+    /** Returns the start of the request line, up to the request target. */
     String head() {
         return method + " ";
     }
 
-    /** Returns the part of the request after the target, including the blank line before the body. */
+    /** Returns everything between the request target and the body: the HTTP version, the headers and the blank line. */
     String tail() {
         StringBuilder tail = new StringBuilder(" HTTP/1.1\r\nHost: ")
                 .append(address.getHostString())

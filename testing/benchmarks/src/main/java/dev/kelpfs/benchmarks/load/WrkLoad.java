@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Runs {@code wrk}, the standard load generator. It is written in C, so it takes the least CPU away from a server on
- * the same machine.
+ * A load generator that runs {@code wrk}. It is preferred because, being written in C, it competes least for CPU with a
+ * server on the same machine.
  */
 public final class WrkLoad implements LoadGenerator {
     private static final int THREADS = 2;

@@ -20,8 +20,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Measures durable writes with one writer per volume, which needs one sync per write, and with many writers, which
- * share syncs.
+ * Measures durable write throughput with one writer per volume, which needs one sync per write, and with many writers,
+ * whose syncs are batched by group commit.
  */
 final class DurableWrites {
     private static final int DATA_BYTES = 1024;

@@ -27,9 +27,9 @@ import java.util.SplittableRandom;
 final class LargeVolume {
     private static final int ID = 1;
     private static final int DATA_BYTES = 16;
-    /** Keys have gaps, because the keys in between go to other volumes. */
+    /** Spacing between keys. In a real cluster, the keys in between are assigned to other volumes. */
     private static final int KEY_STEP = 7;
-    /** One in this many needles is overwritten, and as many are deleted. */
+    /** One in this many needles is overwritten, and the same fraction is deleted. */
     private static final int CHANGE_ONE_IN = 100;
 
     /** The JVM flags with which the launcher starts a volume server. */

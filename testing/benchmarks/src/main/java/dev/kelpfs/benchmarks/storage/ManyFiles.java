@@ -18,9 +18,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Volumes with a very large number of 16-byte files. The storage engine writes one volume; the others are file-level
- * copies of it, which gives the same result ten times faster. Every third file in the first volume is deleted. Files
- * are numbered from 0 across all volumes.
+ * Generates volumes with a very large number of 16-byte files. The storage engine writes one volume and the others are
+ * cloned from its files, which is ten times faster than writing each one. Every third file in the first volume is
+ * deleted. Files are numbered from 0 across all volumes.
  *
  * @param files number of files, including deleted ones
  */
@@ -66,7 +66,7 @@ public record ManyFiles(Path directory, long files) {
             long start = ticker.nanos();
             append(store.create(VOLUMES));
             double rate = perVolume() / (ticker.since(start).toNanos() / 1e9);
-            // Also frees the volume's index memory.
+            // Unmount before copying the files; this also frees the volume's index memory.
             store.store().unmount(volume(VOLUMES - 1));
             for (int i = 0; i < VOLUMES - 1; i++) {
                 for (String extension : new String[] {".dat", ".idx", ".vif"}) {

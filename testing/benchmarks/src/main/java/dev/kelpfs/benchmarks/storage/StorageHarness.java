@@ -18,7 +18,7 @@ public final class StorageHarness {
     private static final double MAX_OPEN_SECONDS = 3;
     private static final int MIN_SPEEDUP_ONE_VOLUME = 20;
     private static final int MIN_SPEEDUP_MANY_VOLUMES = 6;
-    /** Sync latency below which batching gains little, so no target applies. */
+    /** Minimum sync latency at which the speedup target applies. On faster disks, batching syncs gains little. */
     private static final double MIN_SYNC_MILLIS = 1;
 
     private final StorageOptions options;
@@ -101,7 +101,7 @@ public final class StorageHarness {
     }
 
     private void durable(DurableWrites writes, Duration delay) throws IOException, InterruptedException {
-        String disk = delay.isZero() ? "this disk" : "with " + delay.toMillis() + " ms added per sync";
+        String disk = delay.isZero() ? "no added sync latency" : "with " + delay.toMillis() + " ms added per sync";
         compare(writes, 1, delay, disk, MIN_SPEEDUP_ONE_VOLUME);
         if (options.volumes() > 1) compare(writes, options.volumes(), delay, disk, MIN_SPEEDUP_MANY_VOLUMES);
     }

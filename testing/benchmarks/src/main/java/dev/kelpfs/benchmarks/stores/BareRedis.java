@@ -10,7 +10,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
 
-/** Stores a value per path, and a sorted set of names per directory. */
+/** Raw Redis client that stores one value per path and one sorted set of names per directory. */
 final class BareRedis implements BareClient {
     private static final byte[] LAST = {'+'};
 
@@ -22,7 +22,8 @@ final class BareRedis implements BareClient {
 
     @Override
     public void insert(EntryRow... rows) {
-        // The driver's transaction API waits for a response before committing; this takes a single round trip.
+        // Pipeline MULTI/EXEC by hand to use a single round trip; the driver's transaction API waits for a response
+        // before committing.
         try (Pipeline all = redis.pipelined()) {
             if (rows.length > 1) all.sendCommand(new CommandArguments(Command.MULTI));
             for (EntryRow row : rows) {

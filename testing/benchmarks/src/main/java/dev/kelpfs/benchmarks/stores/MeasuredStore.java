@@ -30,8 +30,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /**
- * A filer's metadata store on one database, alongside that database's raw driver. Each client has a separate directory
- * in both, so there is no lock contention.
+ * Benchmarks a filer's metadata store and the raw driver on the same database. Each client uses its own directory, so
+ * there is no lock contention.
  */
 final class MeasuredStore implements AutoCloseable {
     private static final int PAGE = 100;
@@ -50,7 +50,7 @@ final class MeasuredStore implements AutoCloseable {
                             .setCookie(789)))
             .build();
 
-    /** Calls per second. */
+    /** Throughput of each operation, in calls per second. */
     record Rates(double inserts, double finds, double listings) {}
 
     private final EntryStore store;
@@ -67,7 +67,7 @@ final class MeasuredStore implements AutoCloseable {
     /**
      * Opens the store.
      *
-     * @param bare one raw client per benchmark client
+     * @param raw one raw client per benchmark client
      */
     MeasuredStore(StoreSettings settings, List<BareClient> bare) throws IOException, NamespaceException {
         InstantSource clock = InstantSource.system();
@@ -149,7 +149,7 @@ final class MeasuredStore implements AutoCloseable {
         return new Rates(inserts, finds, listings);
     }
 
-    /** Returns the number of start positions that leave a full page, but at least 1. */
+    /** Returns the number of start positions from which a full page can be listed, or 1 if there are none. */
     private static int from(int inserted) {
         return Math.max(1, inserted - PAGE);
     }

@@ -120,7 +120,7 @@ public final class StoresHarness {
 
     /** Alternates between filer and driver, so that machine noise affects both. The first round is a warm-up. */
     private void measure(String database, StoreSettings settings, Clients clients) throws Exception {
-        // Let the filer create the table against which the driver's statements are prepared.
+        // Open the store once to create the table, which must exist before the driver can prepare its statements.
         new MeasuredStore(settings, List.of()).close();
         List<BareClient> bare = new ArrayList<>();
         for (int i = 0; i < options.clients(); i++) bare.add(clients.connect());
@@ -129,7 +129,7 @@ public final class StoresHarness {
         List<MeasuredStore.Rates> driver = new ArrayList<>();
         List<Double> entries = new ArrayList<>();
         try (MeasuredStore store = new MeasuredStore(settings, bare)) {
-            // The filer needs much more JIT compilation than a driver.
+            // Give the filer an extra warm-up, because it needs much more JIT compilation than a raw driver.
             store.filer(new StoreLoad(options.clients(), WARM_UP, Ticker.system()));
             for (int round = 0; round <= options.rounds(); round++) {
                 MeasuredStore.Rates one = store.filer(load);

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
  * {@code real-databases} downloads. Requires Java 17. Clients may use TLS.
  */
 public final class CassandraServer implements DatabaseServer {
-    /** Startup takes about 20 seconds of CPU time, and much longer on a busy machine. */
+    /**
+     * Startup timeout. Cassandra needs about 20 seconds of CPU time to start, which takes much longer on a busy
+     * machine.
+     */
     private static final int START_TIMEOUT_MINUTES = 5;
 
     private static final List<String> EXPORTS = List.of(

@@ -30,7 +30,7 @@ public final class EtcdServer implements DatabaseServer {
     public static EtcdServer start(Path directory) throws InterruptedException {
         Path executable = DatabaseServer.executable("etcd").orElseGet(() -> {
             String reason = "skipping etcd tests: etcd is not installed (Debian: apt install etcd-server)";
-            // Maven reports nothing when a whole class is skipped.
+            // Print the reason, because Maven reports nothing when a whole class is skipped.
             System.out.println(reason);
             return abort(reason);
         });

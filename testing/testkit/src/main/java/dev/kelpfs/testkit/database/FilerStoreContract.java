@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(300)
 public abstract class FilerStoreContract {
-    /** Names that databases tend to case-fold, trim, escape or sort in their own ways. */
+    /** Edge-case names that databases tend to case-fold, trim, escape or collate differently. */
     public static final List<String> DIFFICULT_NAMES = List.of(
             "a",
             "A",
@@ -211,8 +211,8 @@ public abstract class FilerStoreContract {
     }
 
     /**
-     * Two rows are always written together, so a reader that reads one and then the other must never see an older value
-     * in the second.
+     * Writes two rows in one batch while readers read them one after the other. The second read must never return an
+     * older value than the first.
      */
     @Test
     void writesAreAtomicUnderConcurrentReads() throws Exception {

@@ -70,7 +70,7 @@ public final class RedisServer implements DatabaseServer {
                 .orElseGet(() -> {
                     String reason =
                             "skipping Redis tests: redis-server is not installed (Debian: apt install redis-server)";
-                    // Maven reports nothing when a whole class is skipped.
+                    // Print the reason, because Maven reports nothing when a whole class is skipped.
                     System.out.println(reason);
                     return abort(reason);
                 });

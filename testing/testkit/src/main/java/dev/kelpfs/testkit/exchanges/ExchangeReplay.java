@@ -40,7 +40,7 @@ public final class ExchangeReplay {
          * Calls a method with a JSON request and returns the response as JSON. Streams are represented as arrays.
          *
          * @param take maximum number of responses to read from a stream
-         * @throws CallFailed if the call returned an error
+         * @throws CallFailedException if the call returned an error
          */
         JsonElement call(String method, JsonElement message, int take) throws Exception;
     }
@@ -104,7 +104,7 @@ public final class ExchangeReplay {
     }
 
     private void play(JsonObject step, Ticker ticker) throws Exception {
-        // Some cases check that something has still not happened after a delay.
+        // Some cases sleep first, to check that an event has still not happened after a delay.
         if (step.has("sleep")) Thread.sleep((long) (1000 * step.get("sleep").getAsDouble()));
         play(step, ticker, ticker.nanos());
     }

@@ -29,8 +29,8 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A fake of the OpenBao transit engine calls that gateways use. Supports versioned keys that never leave the server,
- * revocable AppRole tokens, and sealing. Thread-safe.
+ * A fake OpenBao transit engine that implements the calls that gateways use. Supports versioned keys that never leave
+ * the server, revocable AppRole tokens, and sealing. Thread-safe.
  */
 public final class TransitServer implements AutoCloseable {
     private static final int NONCE_BYTES = 12;
@@ -60,7 +60,7 @@ public final class TransitServer implements AutoCloseable {
     /**
      * Starts the server.
      *
-     * @param names names of its keys; access to those that start with {@code secret} is denied
+     * @param names names of the keys to create; access is denied to keys whose name starts with {@code secret}
      */
     public TransitServer(String... names) throws IOException {
         for (String name : names) rotate(name);
@@ -105,7 +105,7 @@ public final class TransitServer implements AutoCloseable {
         minVersions.put(name, version);
     }
 
-    /** Seals the server for this many calls. */
+    /** Makes the next {@code count} calls fail as if the server were sealed. */
     public void seal(int count) {
         sealedCalls.set(count);
     }

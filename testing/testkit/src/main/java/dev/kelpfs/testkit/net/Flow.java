@@ -1,19 +1,19 @@
 package dev.kelpfs.testkit.net;
 
-/** How a proxy treats traffic in one direction. */
+/** A proxy's forwarding mode for one direction of traffic. */
 public enum Flow {
     /** Bytes are forwarded. */
     PASS,
 
     /**
-     * Bytes are held, as if the network temporarily lost every packet. Nothing is lost once the flow returns to
+     * Bytes are held back, as during a temporary network outage. They are delivered once the mode returns to
      * {@link #PASS}.
      */
     STALL,
 
     /**
-     * Bytes are dropped while the connection looks healthy to the sender. A TCP stream cannot have gaps, so a
-     * connection that lost bytes is reset as soon as it would forward data again.
+     * Bytes are silently dropped, while the connection still looks healthy to the sender. A TCP stream cannot have
+     * gaps, so a connection that lost bytes is reset when forwarding resumes.
      */
     DROP
 }

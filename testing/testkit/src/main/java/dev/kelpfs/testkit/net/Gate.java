@@ -4,7 +4,10 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Controls one direction of a proxy. Each connection's pump thread consults it before forwarding bytes. */
+/**
+ * Holds the forwarding mode for one direction of a proxy. Each connection's forwarding thread checks it before passing
+ * bytes on.
+ */
 final class Gate {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();

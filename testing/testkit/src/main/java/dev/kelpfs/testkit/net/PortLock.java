@@ -68,7 +68,7 @@ final class PortLock implements AutoCloseable {
         try {
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
         } catch (IOException notOurs) {
-            // Its owner has already done so.
+            // The file belongs to another user, who has already made it world-writable.
         }
     }
 

@@ -10,9 +10,9 @@ import java.security.SecureRandom;
 import java.util.Optional;
 
 /**
- * Two free ports at the offset that all servers expect: HTTP on {@code p} and gRPC on {@code p + 10000}. Both are below
- * the kernel's ephemeral port range. File locks keep other tests, including those in other processes, from using them
- * until {@link #close()}.
+ * Reserves two free ports at the offset that all servers expect: HTTP on {@code p} and gRPC on {@code p + 10000}. Both
+ * are below the kernel's ephemeral port range. File locks keep other tests, including those in other processes, from
+ * using them until {@link #close()}.
  */
 public final class PortPair implements AutoCloseable {
     private static final int FIRST = 10_000;

@@ -59,7 +59,8 @@ final class ProxiedConnection {
                 int n = from.getInputStream().read(buffer);
                 Flow flow = gate.awaitDecision();
                 if (flow == Flow.DROP) {
-                    // While dropping, end of stream is dropped too; the connection stays open until it is reset.
+                    // In DROP mode, the end-of-stream signal is dropped too, so the connection stays open until it is
+                    // reset.
                     if (n < 0) return;
                     bytesLost = true;
                 } else if (bytesLost) {

@@ -16,12 +16,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Simulates several machines on one host, connected by a network that can fail independently in each direction.
+ * Simulates several machines on one host, connected by links that can fail independently in each direction.
  *
- * <p>Machine n is named {@code m<n>} and has the address {@code 127.0.2.<n>}. It reaches machine k on the same ports at
- * {@code 127.1.<n>.<k>}, where a proxy listens; the address tells the proxy both sender and receiver.
- * {@link #javaOption} places a Java process on a machine by giving it a dedicated hosts file. No privileges are needed,
- * but Linux is, because it treats all of 127.0.0.0/8 as local. Clients outside the network, such as tests, can always
+ * <p>Machine n is named {@code m<n>} and has the address {@code 127.0.2.<n>}. It reaches machine k through a proxy that
+ * listens on the same ports at {@code 127.1.<n>.<k>}, so the address identifies both sender and receiver.
+ * {@link #javaOption} places a Java process on a machine by giving it a dedicated hosts file. Needs no privileges, but
+ * requires Linux, which treats all of 127.0.0.0/8 as loopback. Clients outside the network, such as tests, can always
  * reach every machine through {@link #reach}. Thread-safe.
  */
 public final class SimulatedNetwork implements AutoCloseable {
@@ -39,7 +39,7 @@ public final class SimulatedNetwork implements AutoCloseable {
     @GuardedBy("this")
     private final List<Link> links = new ArrayList<>();
 
-    /** The connections from one machine to one port of another. */
+    /** The proxy for connections from one machine to one port of another machine. */
     private record Link(int sender, int receiver, TcpProxy proxy) {
         boolean affects(int machine) {
             return sender == machine || receiver == machine;
@@ -71,7 +71,7 @@ public final class SimulatedNetwork implements AutoCloseable {
         return "m" + machine;
     }
 
-    /** Returns the JVM option that places a process on a machine, which must have joined. */
+    /** Returns the JVM option that places a process on a machine. The machine must already have joined the network. */
     public String javaOption(int machine) {
         return HOSTS_OPTION + hostsFile(name(machine));
     }
@@ -116,7 +116,10 @@ public final class SimulatedNetwork implements AutoCloseable {
         links.removeIf(link -> link.affects(machine));
     }
 
-    /** Sets the flow for all traffic from one machine to another, regardless of which side opened the connection. */
+    /**
+     * Sets the forwarding mode for all traffic from one machine to another, regardless of which side opened the
+     * connection.
+     */
     public void send(int from, int to, Flow flow) {
         apply(link -> link.sender == from && link.receiver == to, proxy -> proxy.toReceiver(flow));
         apply(link -> link.sender == to && link.receiver == from, proxy -> proxy.toSender(flow));
@@ -131,16 +134,16 @@ public final class SimulatedNetwork implements AutoCloseable {
     }
 
     /**
-     * Sets whether a machine's process is running. If it is not, its ports refuse connections, as they would without
-     * proxies. Open connections are unaffected.
+     * Records whether a machine's process is running. While it is not, its proxies refuse new connections, as closed
+     * ports would. Open connections are unaffected.
      */
     public void listening(int machine, boolean isRunning) {
         apply(link -> link.receiver == machine, isRunning ? SimulatedNetwork::accept : TcpProxy::refuseNew);
     }
 
     /**
-     * Clears all faults, so that all machines listen again. Connections that lost bytes are reset as soon as new data
-     * arrives.
+     * Clears all faults, so that all links forward traffic and accept connections again. Connections that lost bytes
+     * are reset as soon as new data arrives.
      */
     public void heal() {
         apply(_ -> true, proxy -> {

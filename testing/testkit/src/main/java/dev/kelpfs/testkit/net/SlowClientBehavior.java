@@ -13,12 +13,12 @@ public enum SlowClientBehavior {
     PACKED_DOWNLOADS;
 
     /**
-     * Returns each client's initial request.
+     * Returns a function that builds each client's initial request.
      *
      * @param stored id of a 100 KB file
      * @param large id of a multi-megabyte file
      * @param compressed id of a file that is stored compressed
-     * @param free the first of the assigned ids, one per client
+     * @param free the first of a range of unused file ids, one per client
      */
     public IntFunction<SlowClients.Opening> opening(String stored, String large, String compressed, String free) {
         return switch (this) {

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /**
- * Opens many connections that send an initial request as fast as the server accepts it, then trickle one byte per
- * second, and never read. One thread serves all connections. Thread-safe.
+ * Simulates a slowloris-style attack: opens many connections that send an initial request as fast as the server accepts
+ * it, then trickle one byte per second, and never read. One thread serves all connections. Thread-safe.
  */
 public final class SlowClients implements AutoCloseable {
     private static final Duration DRIP_INTERVAL = Duration.ofSeconds(1);
@@ -28,8 +28,8 @@ public final class SlowClients implements AutoCloseable {
     /**
      * The initial data that a client sends.
      *
-     * @param head ASCII text
-     * @param moreBytes number of zero bytes that follow it
+     * @param head the request line and headers, in ASCII
+     * @param moreBytes number of zero bytes that follow the headers
      */
     public record Opening(String head, long moreBytes) {}
 

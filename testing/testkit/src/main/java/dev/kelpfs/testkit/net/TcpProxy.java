@@ -32,7 +32,7 @@ public final class TcpProxy implements AutoCloseable {
     private final AtomicLong accepted = new AtomicLong();
     private final AtomicLong cuts = new AtomicLong();
 
-    /** Null while connections are refused. */
+    /** The active listener, or null while new connections are being refused. */
     @GuardedBy("this")
     private @Nullable Listener listener;
 
@@ -85,17 +85,17 @@ public final class TcpProxy implements AutoCloseable {
         return connections.size();
     }
 
-    /** Sets the flow from the sender, for both current and future connections. */
+    /** Sets the sender-to-receiver forwarding mode, for both current and future connections. */
     public void toReceiver(Flow flow) {
         toReceiver.set(flow);
     }
 
-    /** Sets the flow from the receiver. */
+    /** Sets the receiver-to-sender forwarding mode. */
     public void toSender(Flow flow) {
         toSender.set(flow);
     }
 
-    /** Sets the flow in both directions. */
+    /** Sets the forwarding mode for both directions. */
     public void setBoth(Flow flow) {
         toReceiver.set(flow);
         toSender.set(flow);
@@ -176,7 +176,7 @@ public final class TcpProxy implements AutoCloseable {
                     new ProxiedConnection(fromSender, toTarget, toReceiver, toSender, this::connectionEnded);
             connections.add(connection);
             connection.run(toString());
-            // The connection was accepted before a cut() and added after it, so cut() missed it.
+            // A cut() that ran while this connection was being set up has missed it, so reset it here.
             if (cuts.get() != cutsBefore) connection.reset();
         });
     }
@@ -190,7 +190,7 @@ public final class TcpProxy implements AutoCloseable {
         void close() {
             try {
                 socket.close();
-                // The port is closed only after the thread has left accept().
+                // Wait for the acceptor thread: the port is not released until it has returned from accept().
                 acceptor.join();
             } catch (IOException failed) {
                 throw new UncheckedIOException("failed to close " + socket, failed);

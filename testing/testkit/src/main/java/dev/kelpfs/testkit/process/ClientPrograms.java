@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Runs programs in a directory. A test that needs one that is not installed is skipped. */
+/** Runs external client programs in a test directory. Skips the test if a required program is not installed. */
 public record ClientPrograms(TestDirectory work, Map<String, String> environment) {
     private static final String LIMIT_SECONDS = "100";
 
@@ -32,7 +32,10 @@ public record ClientPrograms(TestDirectory work, Map<String, String> environment
     }
 
     /**
-     * @param out what the program printed, errors included
+     * The result of a finished program.
+     *
+     * @param code the exit code
+     * @param out the combined standard output and standard error
      */
     public record Ended(int code, String out) {}
 
@@ -57,10 +60,10 @@ public record ClientPrograms(TestDirectory work, Map<String, String> environment
         assumeTrue(isInstalled, program + " is not installed");
     }
 
-    /** Runs a program that must exit with 0, and returns what it printed. */
+    /** Runs a program, asserts that it exits with status 0, and returns its output. */
     public String succeeds(String... command) throws IOException, InterruptedException {
         Ended ended = run(command);
-        assertEquals(0, ended.code, String.join(" ", command) + " printed " + ended.out);
+        assertEquals(0, ended.code, String.join(" ", command) + " failed with output: " + ended.out);
         return ended.out;
     }
 }

@@ -54,7 +54,7 @@ public final class ManagedProcess implements AutoCloseable {
         }
     }
 
-    /** Returns the plan that was started. */
+    /** Returns the plan from which this process was started. */
     public ProcessPlan plan() {
         return plan;
     }
@@ -69,7 +69,7 @@ public final class ManagedProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Returns the output since this start. */
+    /** Returns the log output written since this process started. */
     public ProcessLog log() {
         return log;
     }
@@ -129,7 +129,7 @@ public final class ManagedProcess implements AutoCloseable {
     }
 
     /**
-     * Waits for a log line since this start that matches the pattern.
+     * Waits until the process logs a line that matches the pattern.
      *
      * @return the matching line
      */

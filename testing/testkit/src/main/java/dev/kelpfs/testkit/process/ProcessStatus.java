@@ -35,7 +35,7 @@ public record ProcessStatus(long residentBytes, long peakResidentBytes, Duration
         if (resident < 0 || peak < 0)
             throw new IOException("process " + pid + " has exited: no memory statistics in " + directory);
         String stat = Files.readString(directory.resolve("stat"));
-        // The parenthesized process name may contain spaces, so count fields from its end.
+        // The parenthesized process name may contain spaces, so count fields from its closing parenthesis.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         long ticks = Long.parseLong(fields[USER_TIME_FIELD]) + Long.parseLong(fields[SYSTEM_TIME_FIELD]);
         return new ProcessStatus(resident, peak, Duration.ofMillis(ticks * MILLIS_PER_TICK));

@@ -15,7 +15,7 @@ public enum Signal {
     CONT(18),
     STOP(19);
 
-    @SuppressWarnings("restricted") // kill(2) takes two integers and accesses no memory
+    @SuppressWarnings("restricted") // Safe: kill(2) takes two integers and accesses no memory.
     private static final MethodHandle KILL_CALL = Linker.nativeLinker()
             .downcallHandle(
                     Linker.nativeLinker().defaultLookup().findOrThrow("kill"),

@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * A test certificate authority that issues certificates in a few milliseconds, without external tools or libraries.
- * They are valid from 2020 to 2049 for {@code localhost} and the loopback addresses.
+ * A test certificate authority that issues certificates in a few milliseconds, without external tools or libraries. The
+ * certificates are valid from 2020 to 2049 for {@code localhost} and the loopback addresses.
  */
 public final class TestAuthority {
     private static final byte[] ECDSA_WITH_SHA256 =

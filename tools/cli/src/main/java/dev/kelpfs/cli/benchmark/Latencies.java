@@ -81,7 +81,7 @@ final class Latencies {
         return found;
     }
 
-    /** Returns the latency with this rank, in ascending order. */
+    /** Returns the {@code rank}-th smallest latency, in units of 0.1 ms. */
     @GuardedBy("this")
     private long valueAt(long rank, long[] tail) {
         long countSoFar = 0;

@@ -50,14 +50,14 @@ final class PhaseRun {
         return context;
     }
 
-    /** Counts a failure, and prints it if it is one of the first. Thread-safe. */
+    /** Counts a failure and prints it, up to {@code MAX_FAILURES_PRINTED} times. Thread-safe. */
     void failed(String operation, IOException reason) {
         failuresSeen.increment();
         if (failuresSeen.sum() <= MAX_FAILURES_PRINTED)
             tool.printMessage(operation + " failed: " + reason.getMessage());
     }
 
-    /** Prints an id if the flags request it. Thread-safe. */
+    /** Prints a file id if {@code -debug} is set. Thread-safe. */
     void printId(String id) {
         if (plan.showIds()) context.err().println(id);
     }

@@ -14,8 +14,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Reads the files in a list, either at random or once each in order. Single-use. Source: docs/protocol/command-line.md,
- * weed benchmark.
+ * The benchmark's read phase: reads the files in the id list, either at random or once each in order. Single-use.
+ * Source: docs/protocol/command-line.md, weed benchmark.
  */
 final class ReadPhase {
     private static final String TITLE = "Randomly Reading Benchmark";

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
 
 /**
- * Writes files, each under a new id. A percentage of them is deleted one second later and left off the list.
- * Single-use. Source: docs/protocol/command-line.md, weed benchmark.
+ * The benchmark's write phase: writes files, each under a new id. A percentage of the files is deleted one second later
+ * and omitted from the id list. Single-use. Source: docs/protocol/command-line.md, weed benchmark.
  */
 final class WritePhase {
     private static final String TITLE = "Writing Benchmark";

@@ -22,7 +22,10 @@ import java.util.stream.Collectors;
 
 /** Backs up the metadata and volumes of a live cluster. Single-use and not thread-safe. */
 final class ClusterBackup {
-    /** A volume that is erasure-coded, decoded or moved during the copy is found on the second attempt. */
+    /**
+     * Maximum number of attempts per volume. The retry picks up a volume that was erasure-coded, decoded or moved
+     * during the first attempt.
+     */
     private static final int MAX_ATTEMPTS = 2;
     /** Maximum number of times to re-read files that are replaced while their data is being copied. */
     private static final int MAX_REVISIONS = 5;
@@ -81,7 +84,8 @@ final class ClusterBackup {
             log.accept("failed to save these volumes, so the backup lacks data written to them since the last run: "
                     + failed);
         }
-        // A master forgets the volumes of an offline server, and knows no volumes right after it starts.
+        // Referenced volumes can be missing from the topology: a master drops the volumes of an offline server, and has
+        // none right after it starts.
         Set<Long> unavailable = new TreeSet<>(names.volumes());
         unavailable.removeAll(present);
         if (!unavailable.isEmpty()) {
@@ -90,15 +94,15 @@ final class ClusterBackup {
         }
         int copied = present.size() - failed.size();
         if (copied == 0 && !(failed.isEmpty() && unavailable.isEmpty())) {
-            // The previous backup's metadata matches only its own volumes: data replaced since then is deleted in newer
-            // copies.
+            // Do not commit the new metadata: the previous backup's volumes lack the data of files that have been
+            // written or replaced since.
             log.accept("no volume was saved; keeping the previous backup");
             return new Report(names.count(), copied, copiedBytes, false);
         }
         present.removeAll(failed);
         boolean hasAllData = revise(present);
         saved.complete();
-        // SeaweedFS masters do not distinguish volumes on offline servers from deleted volumes.
+        // Skip cleanup for SeaweedFS masters, which cannot distinguish volumes on offline servers from deleted volumes.
         if (!cluster.isEmpty()) deleteUnneeded(names.volumes());
         return new Report(names.count(), copied, copiedBytes, failed.isEmpty() && unavailable.isEmpty() && hasAllData);
     }
@@ -106,7 +110,8 @@ final class ClusterBackup {
     /**
      * Deletes the backups of volumes that the cluster has deleted.
      *
-     * @param referenced volumes that files reference; if the cluster has lost one, the backup is the only copy left
+     * @param referenced volumes that files still reference; these are always kept, because the backup may hold their
+     *     only remaining copy
      */
     private void deleteUnneeded(Set<Long> referenced) {
         Set<Long> absent = saved.volumes().volumes().stream()
@@ -188,7 +193,7 @@ final class ClusterBackup {
     }
 
     /**
-     * Re-reads entries that changed during the backup.
+     * Re-reads entries that changed during the backup, and saves the volumes that hold their new data.
      *
      * @param volumes the volumes that have been saved
      * @return whether the backup has the data for all entries
@@ -200,16 +205,16 @@ final class ClusterBackup {
             volumes.addAll(revision.newVolumes());
             failed.removeAll(revision.newVolumes());
             failed.addAll(save(revision.newVolumes()));
-            // Entries with data in these volumes are not re-read, so only this set records that their data is missing.
+            // The next revision ignores entries with data in failed volumes, so only the failed set records that their
+            // data is missing.
             volumes.removeAll(failed);
             revision = saved.metadata().revise(filer, volumes);
         }
-        revision.lost().forEach(path -> log.accept("data for " + path + " is missing in the cluster itself"));
+        revision.lost().forEach(path -> log.accept("data for " + path + " is missing from the source cluster"));
         if (!revision.newVolumes().isEmpty())
             log.accept("some files were replaced faster than they could be saved; run the backup again");
         if (!failed.isEmpty())
-            log.accept("failed to save these volumes, which replaced files reference: " + failed
-                    + "; run the backup again");
+            log.accept("failed to save these volumes, which hold the data of files replaced during the backup: " + failed + "; run the backup again");
         return revision.lost().isEmpty() && revision.newVolumes().isEmpty() && failed.isEmpty();
     }
 }

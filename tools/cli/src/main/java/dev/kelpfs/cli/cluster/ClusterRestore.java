@@ -65,8 +65,9 @@ final class ClusterRestore {
     /**
      * Runs the restore, or resumes an interrupted one.
      *
-     * @return false if file data is missing and must not be skipped. Nothing has been changed in that case, unless the
-     *     loss only shows in a very large file's chunk manifest, which can be read only after the volumes are restored
+     * @return false if file data is missing from the backup and {@code skipsLost} is false. In that case the cluster is
+     *     unchanged, unless the missing data is referenced only by a chunk manifest, which cannot be read until the
+     *     volumes are restored
      */
     boolean run(boolean skipsLost, Consumer<String> log) throws IOException {
         ClusterTopology topology = servers.topology();
@@ -89,8 +90,8 @@ final class ClusterRestore {
             return false;
         }
         if (earlier.isPresent()) log.accept("resuming a partial restore of this backup");
-        // Reading the metadata took a while: the cluster may be in use by now, or the master may know more of the
-        // volumes from an earlier run.
+        // Refresh the topology, because reading the metadata can take a while: the cluster may now be in use, or more
+        // volumes from an earlier run may have registered.
         ClusterTopology now = servers.topology();
         if (earlier.isEmpty()) {
             requireEmpty(now);
@@ -126,8 +127,7 @@ final class ClusterRestore {
                 restored++;
                 return;
             }
-            // Do not checkpoint past lost files, so that the next run reports them again, unless they are being
-            // skipped.
+            // Unless lost files are being skipped, do not checkpoint past one, so that the next run reports it again.
             boolean isCheckpoint = index % RestoreProgress.CHECKPOINT_INTERVAL == 0 && index > done;
             if (isCheckpoint && (lost == 0 || skipsLost)) RestoreProgress.store(filer, backup, index);
             create(record, earlier.isPresent());
@@ -144,8 +144,8 @@ final class ClusterRestore {
      * @return the total number of volumes
      */
     private int sendVolumes(ClusterTopology topology) throws IOException {
-        // Upload the highest id first, so that volumes the master creates in the meantime cannot collide with the
-        // others.
+        // Upload the highest id first. The master then allocates new volume ids above it, so they cannot collide with
+        // the volumes still to be uploaded.
         List<VolumeFiles> volumes = saved.volumes().volumes().stream()
                 .sorted(Comparator.comparing((VolumeFiles files) -> files.name().id())
                         .reversed())
@@ -176,7 +176,8 @@ final class ClusterRestore {
         try {
             upload.send(files, place, bytes -> progress.add(0, bytes));
         } catch (IOException failure) {
-            // An earlier run may have uploaded it just before exiting, before the master learned of it.
+            // An earlier run may have uploaded this volume just before exiting, without the master having registered it
+            // yet.
             if (!isOn(place.server(), files.name().id(), failure)) throw failure;
         }
     }
@@ -224,8 +225,8 @@ final class ClusterRestore {
     }
 
     /**
-     * Waits until the master knows these volumes. It allocates ids above all known volumes, so this must happen before
-     * anything else is stored.
+     * Waits until these volumes are registered with the master. The master allocates new ids above the highest
+     * registered one, so nothing else may be stored until then.
      */
     private void awaitVolumes(List<VolumeFiles> volumes) throws IOException {
         Set<Long> expected = volumes.stream()
@@ -234,8 +235,7 @@ final class ClusterRestore {
         long start = context.ticker().nanos();
         while (!ClusterVolumes.holders(servers.topology()).keySet().containsAll(expected)) {
             if (context.ticker().since(start).compareTo(REGISTRATION_TIMEOUT) > 0) {
-                throw new IOException("the master still does not know all restored volumes after "
-                        + REGISTRATION_TIMEOUT.toMinutes() + " minutes");
+                throw new IOException("timed out after " + REGISTRATION_TIMEOUT.toMinutes() + " minutes waiting for the restored volumes to register with the master");
             }
             try {
                 context.ticker().sleep(POLL_INTERVAL);

@@ -89,8 +89,8 @@ final class ClusterVolumes {
     }
 
     /**
-     * Returns the subset of these volumes that no longer exist. SeaweedFS masters also include volumes whose servers
-     * are all down.
+     * Returns the subset of these volumes that no longer exist. With SeaweedFS masters, the result also includes
+     * volumes whose servers are all down.
      *
      * @throws IOException if no master responds
      */

@@ -9,8 +9,8 @@ import java.util.NavigableSet;
 import java.util.TreeSet;
 
 /**
- * Tracks the old and new paths of entries that are renamed while a filer's metadata is being saved. Renames that happen
- * during one round of lookups belong to the next round. Not thread-safe.
+ * Tracks the old and new paths of entries that are renamed while a filer's metadata is being saved. The paths are
+ * resolved in rounds; renames that happen during one round are handled in the next. Not thread-safe.
  */
 final class MovedPaths {
     private static final int MAX_PATHS = 1_000_000;
@@ -19,8 +19,8 @@ final class MovedPaths {
     /** The last round in which each path was renamed. */
     private final Map<String, Integer> paths = new HashMap<>();
     /**
-     * Like {@link #paths}, but only for directories. The filer reports the contents of a renamed directory with a
-     * delay.
+     * Like {@link #paths}, but only for directories. Tracked separately because the filer reports the renames of a
+     * directory's contents with a delay.
      */
     private final Map<String, Integer> directories = new HashMap<>();
 
@@ -39,10 +39,10 @@ final class MovedPaths {
     }
 
     /**
-     * Starts the next round with all renames since the previous one started.
+     * Starts the next round by collecting all renames since the previous round started.
      *
-     * @return whether there were any
-     * @throws IOException if there are more than a million in total, or the filer does not respond
+     * @return whether there were any renames
+     * @throws IOException if more than a million paths have been renamed in total, or the filer does not respond
      */
     boolean next() throws IOException {
         round++;
@@ -86,9 +86,9 @@ final class MovedPaths {
     }
 
     /**
-     * Returns the current paths of files that were renamed. Deleted files are omitted.
+     * Follows renames in the change log to find the current paths of files. Deleted files are omitted.
      *
-     * @param gone their paths at an earlier time
+     * @param oldPaths the paths of the files at an earlier time
      * @param nanos that time, as reported by {@link FilerClient#latestChangeNanos}
      */
     static NavigableSet<String> currentPaths(NavigableSet<String> gone, long nanos, FilerClient filer)
@@ -101,7 +101,7 @@ final class MovedPaths {
             String to = change.paths().getLast();
             if (present.remove(from) || gone.contains(from)) present.add(to);
             if (!change.isDirectory()) return;
-            // '0' is the character after '/'.
+            // '0' follows '/' in ASCII, so this range covers exactly the subtree.
             List<String> moved = List.copyOf(present.subSet(from + "/", from + "0"));
             moved.forEach(present::remove);
             moved.forEach(path -> present.add(to + path.substring(from.length())));

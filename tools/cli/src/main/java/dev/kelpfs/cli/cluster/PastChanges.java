@@ -23,7 +23,7 @@ final class PastChanges {
      *
      * @param nanos an earlier value of {@link FilerClient#latestChangeNanos}; 0 if the filer does not report one, in
      *     which case nothing is visited
-     * @return the time up to which the log was read, on the same clock
+     * @return the change log timestamp up to which the log was read
      */
     static long visit(FilerClient filer, long nanos, Visitor visitor) throws IOException {
         long until = filer.latestChangeNanos();

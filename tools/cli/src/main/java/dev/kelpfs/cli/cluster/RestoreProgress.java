@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A restore checkpoint. It is stored in the filer for the duration of the restore, because users may delete restored
- * files before the restore resumes; those must not be recreated, since their data is gone.
+ * A restore checkpoint, stored in the filer for the duration of the restore. It keeps a resumed restore from recreating
+ * files that users have deleted in the meantime, whose data no longer exists.
  *
  * @param backup digest of the metadata being restored
- * @param entries number of entries completed, in backup order; some of the next {@link #CHECKPOINT_INTERVAL} may exist
- *     too
- * @param changeNanos {@link FilerClient#latestChangeNanos} before the first of those next entries
+ * @param entries number of entries restored, in backup order; up to {@link #CHECKPOINT_INTERVAL} further entries may
+ *     have been restored as well
+ * @param changeNanos the value of {@link FilerClient#latestChangeNanos} when the checkpoint was stored
  */
 record RestoreProgress(ByteString backup, long entries, long changeNanos) {
     /** Number of entries between checkpoints. */
@@ -70,7 +70,8 @@ record RestoreProgress(ByteString backup, long entries, long changeNanos) {
             boolean isReplaced = change.isRename()
                     || change.after().isEmpty()
                     || !hasSameData(before, change.after().get().entry());
-            // The data must match, because the change may have removed an unrelated entry that blocked the restore.
+            // Require matching data: otherwise the change removed an unrelated entry at that path, not one that was
+            // restored.
             if (isReplaced && next.containsKey(path) && hasSameData(before, next.get(path))) touched.add(path);
         });
         return touched;

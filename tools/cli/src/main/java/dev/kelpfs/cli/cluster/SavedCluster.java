@@ -89,23 +89,23 @@ final class SavedCluster implements AutoCloseable {
     /**
      * Rolls back to the last complete backup.
      *
-     * @return whether a later backup had been started
+     * @return whether there was an incomplete backup to roll back
      */
     boolean rollBack() throws IOException {
         return metadata.exists() && volumes.rollBack(savepoint());
     }
 
     /**
-     * Returns the savepoint name, derived from the metadata. If a run was killed just before finishing, its savepoint
-     * refers to metadata that no longer exists and is ignored.
+     * Returns the savepoint name, which is derived from the committed metadata. If a run was killed after committing
+     * new metadata, the leftover savepoint no longer matches and is ignored.
      */
     private String savepoint() throws IOException {
         return HexFormat.of().formatHex(metadata.digest().toByteArray());
     }
 
     /**
-     * Claims this directory for a cluster, unless it holds another cluster's backup. This keeps an operator who loses a
-     * cluster and starts an empty one at the same addresses from overwriting the backup.
+     * Claims this directory for a cluster, unless it holds another cluster's backup. This protects the backup from
+     * being overwritten if a lost cluster is replaced by an empty one at the same addresses.
      *
      * @param clusterId empty if the masters do not report one
      * @throws IOException if the directory holds another cluster's backup

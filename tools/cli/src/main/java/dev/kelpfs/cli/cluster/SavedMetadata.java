@@ -33,17 +33,20 @@ final class SavedMetadata {
     private static final String SYSTEM_LOG = "/topics/.system/log";
 
     private static final int MAX_LOST = 100;
-    /** Maximum number of missing files to remember, in case they were renamed. */
+    /** Maximum number of missing paths to buffer before checking the change log for renames. */
     private static final int MAX_GONE = 1_000_000;
-    /** Maximum number of rounds for resolving renames during a backup. The last rounds take a few milliseconds each. */
+    /**
+     * Maximum number of rounds for resolving renames during a backup. The limit can be high because later rounds take
+     * only a few milliseconds each.
+     */
     private static final int MAX_ROUNDS = 1000;
-    /** A file can be renamed again while it is being looked up. */
+    /** Maximum number of lookups for a renamed file, which can be renamed again while it is being looked up. */
     private static final int MAX_LOOKUPS = 5;
 
     private final Disk disk;
     private final Path directory;
     private final VolumeBackup volumes;
-    /** Start time of the metadata scan. Anything that the staged metadata lacks was changed later. */
+    /** Start time of the metadata scan. The staged metadata reflects all changes before this time. */
     private long startNanos;
 
     /**
@@ -132,8 +135,7 @@ final class SavedMetadata {
                 file.accept(record);
                 found[0]++;
             };
-            // More renames happen in the meantime. Each round looks up only those, so it is shorter than the previous
-            // one.
+            // Further renames can happen during a round. The next round looks up only those, so the rounds get shorter.
             do {
                 if (ends.size() == MAX_ROUNDS) {
                     throw new IOException("files such as " + moved.roots().getFirst()
@@ -157,7 +159,7 @@ final class SavedMetadata {
             MetadataFile.read(movedFile(), record -> {
                 while (read[0] == ends.get(ended[0])) ended[0]++;
                 read[0]++;
-                // An entry that was renamed again was looked up again in a later round.
+                // Skip entries that were renamed again, because a later round has their current path.
                 if (moved.lastRound(EntryWalk.join(
                                 record.getDir(), record.getEntry().getName()))
                         <= ended[0] + 1) sink.accept(record);
@@ -182,7 +184,7 @@ final class SavedMetadata {
         });
     }
 
-    /** Adds the volumes that hold a file's data. For a very large file, the chunk manifest is itself stored as data. */
+    /** Adds the ids of the volumes that hold a file's data, including the chunks listed in its chunk manifests. */
     private static void addVolumes(FilerClient filer, Entry entry, Set<Long> used) {
         ids(entry).forEach(id -> used.add(id.volume().value()));
         if (entry.getChunksList().stream().noneMatch(FileChunk::getIsChunkManifest)) return;
@@ -193,7 +195,7 @@ final class SavedMetadata {
                             chunk -> ChunkIds.of(chunk)
                                     .ifPresent(id -> used.add(id.volume().value())));
         } catch (IOException unreadable) {
-            // The manifest's volume is offline or lacks it. Both cases are detected when the volumes are saved.
+            // The manifest is missing, or its volume is offline. Both cases are detected when the volumes are saved.
         }
     }
 
@@ -201,7 +203,7 @@ final class SavedMetadata {
      * Result of comparing the staged metadata with the saved volumes.
      *
      * @param newVolumes volumes that must be saved again, because they hold data for files replaced in the meantime
-     * @param lost paths of files whose data is missing in the cluster itself; at most 100
+     * @param lost paths of files whose data is missing from the source cluster; at most 100
      */
     record Revision(Set<Long> newVolumes, List<String> lost) {
         Revision() {
@@ -258,7 +260,7 @@ final class SavedMetadata {
                 .forEach(id -> revision.newVolumes.add(id.volume().value()));
     }
 
-    /** Adds the files that are currently at these paths. */
+    /** Stages the files that are now at these paths, following any further renames. */
     private void addMoved(NavigableSet<String> paths, FilerClient filer, Revision revision) throws IOException {
         NavigableSet<String> moved = paths;
         for (int i = 0; !moved.isEmpty(); i++) {

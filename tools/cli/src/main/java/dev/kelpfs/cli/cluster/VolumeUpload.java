@@ -44,7 +44,8 @@ final class VolumeUpload {
     }
 
     /**
-     * Returns the volume's existing files by suffix. The largest comes first, so that the server reserves enough space.
+     * Returns the volume's existing files, keyed by suffix. The {@code .dat} file, which is the largest, comes first,
+     * so that the server reserves enough space.
      */
     private List<Map.Entry<String, Path>> present(VolumeFiles files) {
         return Map.of(".dat", files.dat(), ".idx", files.idx(), ".vif", files.vif()).entrySet().stream()

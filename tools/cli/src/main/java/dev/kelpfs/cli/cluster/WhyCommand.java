@@ -104,7 +104,7 @@ public final class WhyCommand implements Command {
         } catch (ConfigurationException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         }
-        // Fail fast if no filer responds; the file tree below would wait longer.
+        // Probe the filer first to fail fast; connecting the file tree below has a longer timeout.
         FilerAccess.connect(invocation, tool, "filer").close();
         List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text("filer"));
         try (RemoteFileTree files =

@@ -37,7 +37,10 @@ public interface Command {
         return false;
     }
 
-    /** Returns whether the command prints only its output and logged warnings, unless {@code -v} is given. */
+    /**
+     * Returns whether the command suppresses informational log messages, printing only its output and warnings, unless
+     * {@code -v} is given.
+     */
     default boolean isQuiet() {
         return false;
     }
@@ -49,9 +52,9 @@ public interface Command {
     default void warmUp(ProcessContext context) {}
 
     /**
-     * Runs the command. A server returns after a stop signal.
+     * Runs the command. Server commands block until a stop signal is received.
      *
-     * @throws StartException if it cannot start; the message is logged as fatal and the process exits with 255
+     * @throws StartException if the command cannot start; the message is logged as fatal and the process exits with 255
      */
     ExitCode run(Invocation invocation) throws StartException;
 }

@@ -11,9 +11,9 @@ public final class FlagWarnings {
     private FlagWarnings() {}
 
     /**
-     * Returns the warnings, one line each.
+     * Returns one warning per flag that is set but has no effect.
      *
-     * @throws StartException if a flag requests a protection that is not supported yet
+     * @throws StartException if a flag enables a safety or security feature that is not supported yet
      */
     public static List<String> of(FlagValues flags) throws StartException {
         List<String> notices = new ArrayList<>();

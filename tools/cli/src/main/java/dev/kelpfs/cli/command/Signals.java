@@ -5,14 +5,14 @@ import java.time.Duration;
 /** The signals that stop or reload a process. */
 public interface Signals {
     /**
-     * Installs the handlers: INT and TERM release {@link #awaitStop}, and HUP runs {@code reload} instead of
-     * terminating the process.
+     * Installs the signal handlers: SIGINT and SIGTERM unblock {@link #awaitStop}, and SIGHUP runs {@code reload}
+     * instead of terminating the process.
      *
-     * @return false if the process was started with HUP ignored, so that it is never delivered
+     * @return false if the process was started with SIGHUP ignored, in which case that signal is never delivered
      */
     boolean install(Runnable reload);
 
-    /** Releases {@link #awaitStop}, as a signal would. */
+    /** Requests a stop and unblocks {@link #awaitStop}, as a signal would. */
     void stop();
 
     /** Blocks until a stop is requested. */

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 
-/** All words that can be completed. */
+/** The subcommands and flags that a completion script offers. */
 record CompletionWords(List<Word> globalFlags, List<Entry> commands) {
     /**
      * One flag.

@@ -29,7 +29,10 @@ public final class ConfigurationFiles {
                 ConfigurationKeys.ALL);
     }
 
-    /** Rejects files in a world-writable working directory, which is often just wherever the user happened to be. */
+    /**
+     * Wraps a reader to reject configuration files in a world-writable working directory such as {@code /tmp}, where
+     * any user could have planted them.
+     */
     private static TextFileReader unshared(TextFileReader files) {
         return file -> {
             Optional<String> text = files.read(file);

@@ -19,7 +19,7 @@ import java.util.List;
 /** The {@code weed filer.copy} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class FilerCopyCommand implements Command {
     private static final int MAX_CONCURRENT = 256;
-    /** Largest chunk size that fits in the data buffer memory. */
+    /** Largest chunk size, in MiB, that fits in the memory reserved for data buffers. */
     private static final int MAX_CHUNK_MEGABYTES = 64;
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(

@@ -119,7 +119,7 @@ public final class FilerMetaTailCommand implements Command {
     /**
      * Prints changes until the stream ends.
      *
-     * @param request advanced past each processed change
+     * @param request updated with the timestamp of each processed change, so that a reconnect resumes from there
      */
     private static void print(
             ChangeStream changes,
@@ -136,7 +136,7 @@ public final class FilerMetaTailCommand implements Command {
         }
     }
 
-    /** Returns a filter that matches either the old or the new name. */
+    /** Returns a filter that accepts a change if the entry's old or new name matches the pattern. */
     private static Predicate<SubscribeMetadataResponse> filter(String pattern) throws InvalidArgumentsException {
         if (pattern.isEmpty()) return change -> true;
         try {

@@ -13,8 +13,8 @@ import java.net.URISyntaxException;
 import java.util.function.UnaryOperator;
 
 /**
- * The URL of a path on a filer, such as {@code http://localhost:8888/pictures/}. If the gRPC port is not the HTTP port
- * plus 10000, it follows after a dot: {@code localhost:8888.19000}.
+ * The URL of a path on a filer, such as {@code http://localhost:8888/pictures/}. A gRPC port other than the HTTP port
+ * plus 10000 is appended after a dot: {@code localhost:8888.19000}.
  *
  * @param path the absolute, decoded path, with any trailing slash preserved
  */
@@ -24,7 +24,7 @@ record FilerUrl(ServerAddress filer, String path) {
     /**
      * Parses a filer URL.
      *
-     * @throws InvalidArgumentsException if it is invalid
+     * @throws InvalidArgumentsException if the URL is invalid
      */
     static FilerUrl parse(String text) throws InvalidArgumentsException {
         try {

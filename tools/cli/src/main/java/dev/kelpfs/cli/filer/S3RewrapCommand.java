@@ -78,7 +78,7 @@ public final class S3RewrapCommand implements Command {
     }
 
     private static boolean rewrap(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
-        // Fail fast if no filer responds; the file tree below would wait longer.
+        // Fail fast if no filer responds; RemoteFileTree, used below, would take longer to time out.
         FilerAccess.connect(invocation, tool, "filer").close();
         List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text("filer"));
         KmsSettings settings;

@@ -52,7 +52,7 @@ final class TreeCopy {
     private final AtomicLong failed = new AtomicLong();
 
     /**
-     * Creates a copy run.
+     * Creates a copier.
      *
      * @param concurrency number of files copied concurrently
      */
@@ -96,7 +96,8 @@ final class TreeCopy {
     }
 
     /**
-     * Computes the total to copy while the first files are already being copied. Stops when the thread is interrupted.
+     * Counts the files and bytes to copy for the progress display. Runs concurrently with the copy, and stops when the
+     * thread is interrupted.
      */
     private void count(List<Path> sources, Progress progress) {
         long[] found = new long[2];
@@ -122,7 +123,7 @@ final class TreeCopy {
                         });
             }
         } catch (IOException unreadable) {
-            // The copy itself reports unreadable files; only the total remains unknown.
+            // Unreadable files are reported when they are copied; here, just leave the progress total unknown.
             return;
         }
         progress.withTotal(found[0], found[1]);
@@ -136,7 +137,7 @@ final class TreeCopy {
                 absolute, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
                     private String path(Path file) throws IOException {
                         String relative = base.relativize(file).toString();
-                        // Java decodes invalid bytes as this character, so two files could end up with the same name.
+                        // Java decodes invalid bytes as U+FFFD, so two different files could end up with the same name.
                         if (relative.indexOf(REPLACEMENT_CHARACTER) >= 0) {
                             throw new IOException(
                                     "its name is not valid in the current locale (use LC_ALL=C.UTF-8 for UTF-8); rename it");

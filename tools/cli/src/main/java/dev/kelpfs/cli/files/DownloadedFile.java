@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongConsumer;
 
-/** Writes a downloaded file, which gets its final name only once it is complete. */
+/** Writes a download to a temporary file and renames it into place once it is complete. */
 final class DownloadedFile {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAX_NAME_CHARS = 200;

@@ -110,7 +110,7 @@ public final class UploadCommand implements Command {
         List<Path> found =
                 directory.isEmpty() ? List.of() : FileSelection.below(LocalPath.of(directory), flags.text("include"));
         try (KelpClient kelp = KelpClient.connect(options(invocation, tool))) {
-            // Report a bad address once rather than for every file.
+            // Contact the master up front, so that a bad address is reported once rather than for every file.
             kelp.settings();
             Run run = new Run(invocation, tool, kelp, placement);
             return directory.isEmpty() ? run.list(fileArguments) : run.directory(found, LocalPath.of(directory));
@@ -130,7 +130,7 @@ public final class UploadCommand implements Command {
         return flags.isOn("usePublicUrl") ? options.withPublicUrls() : options;
     }
 
-    /** State of one run. */
+    /** State of a single command invocation. */
     private record Run(Invocation invocation, ToolRun tool, KelpClient kelp, Placement placement) {
         /** Uploads a list of files with one assign request, and prints a single line for all of them. */
         boolean list(List<String> names) throws IOException {
@@ -216,7 +216,10 @@ public final class UploadCommand implements Command {
             }
         }
 
-        /** Deletes any data under an abandoned id. The id was never printed, so the data would only waste space. */
+        /**
+         * Deletes any data uploaded under an abandoned file id. The id was never printed, so the data would be
+         * orphaned.
+         */
         private void discard(Assignment assignment) {
             try {
                 kelp.delete(assignment.id());

@@ -45,7 +45,7 @@ final class JulBridge extends Handler {
 
     @Override
     public void flush() {
-        // Lines are flushed as they are written.
+        // Nothing to do: log lines are flushed as they are written.
     }
 
     @Override

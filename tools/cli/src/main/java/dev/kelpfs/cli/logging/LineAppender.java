@@ -23,7 +23,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private final ReentrantLock writeLock = new ReentrantLock();
 
     /** Set after a file write fails, so that the failure is reported only once. */
-    @GuardedBy("writing")
+    @GuardedBy("writeLock")
     private boolean filesFailed;
 
     LineAppender(
@@ -55,7 +55,7 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
         }
     }
 
-    @GuardedBy("writing")
+    @GuardedBy("writeLock")
     private boolean write(LogFiles target, Severity severity, String line, ILoggingEvent event) {
         try {
             target.write(severity, line, event.getInstant());

@@ -15,10 +15,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * This process's log files, one series per severity. A file is created on its first message. Each message goes to the
- * file for its severity and to those for all lower severities. Files are named
+ * Manages this process's log files, with separate files for each severity. A file is created when its first message is
+ * logged. Each message goes to the file for its severity and to the files for all lower severities. Files are named
  * {@code weed.<host>.<user>.log.<SEVERITY>.<yyyymmdd-hhmmss>.<pid>}, and the symlink {@code weed.<SEVERITY>} points to
- * the newest. Not thread-safe: {@link LineAppender} serializes the calls.
+ * the newest file. Not thread-safe: {@link LineAppender} serializes the calls.
  */
 final class LogFiles {
     private static final DateTimeFormatter STAMP = DateTimeFormatter.ofPattern("uuuuMMdd-HHmmss");
@@ -90,8 +90,8 @@ final class LogFiles {
     }
 
     /**
-     * Returns the next file. A sequence number distinguishes files from the same second; it is zero-padded because the
-     * oldest files are found by sorting names.
+     * Returns the path of the next log file. A sequence number distinguishes files created in the same second; it is
+     * zero-padded because retention finds the oldest files by sorting their names.
      */
     private Path nextFile(Severity severity, String name) {
         Name last = names.get(severity);
@@ -106,7 +106,7 @@ final class LogFiles {
         try {
             Files.createSymbolicLink(link, file.getFileName());
         } catch (IOException | UnsupportedOperationException noLinks) {
-            // The file system does not support symlinks; only the link to the newest file is lost.
+            // The file system does not support symlinks. Logging still works without the link to the newest file.
             return;
         }
     }

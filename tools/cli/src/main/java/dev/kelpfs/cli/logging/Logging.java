@@ -48,16 +48,17 @@ public final class Logging {
         if (!libraries) context.getLogger("org.apache.ratis").setLevel(Level.ERROR);
         // Kafka logs an unreachable broker several times per second; the filer logs it once.
         if (!libraries) context.getLogger("org.apache.kafka").setLevel(Level.ERROR);
-        // RabbitMQ logs every lost connection as an error; the gateway logs once that events are queued, and why.
+        // The RabbitMQ client logs every lost connection as an error; the gateway already logs the cause once when it
+        // starts queuing events.
         if (!libraries) context.getLogger("com.rabbitmq").setLevel(Level.OFF);
-        // The Azure client warns on every request that it leaves the content length to the JDK.
+        // On every request, the Azure client warns that the JDK will set the Content-Length header.
         if (!libraries) context.getLogger("com.azure.core.http.jdk").setLevel(Level.ERROR);
         // SSHD logs every client disconnect as an error; the SFTP server logs real failures itself. Ratis logs a
         // harmless JMX bean registration failure.
         if (!libraries) context.getLogger("org.apache.sshd").setLevel(Level.OFF);
         if (!libraries) context.getLogger("org.apache.ratis.util.JmxRegister").setLevel(Level.OFF);
-        // Netty warns if it finds no MAC address, which it does not need. On a machine without a network card, that
-        // would be the first line of every command.
+        // Netty warns if it finds no MAC address, although it works without one. On a machine with no network
+        // interface, every command's output would start with that warning.
         for (String packagePrefix : libraries ? List.<String>of() : List.of("", "io.grpc.netty.shaded.")) {
             context.getLogger(packagePrefix + "io.netty.util.internal.MacAddressUtil")
                     .setLevel(Level.ERROR);

@@ -25,9 +25,9 @@ public enum Severity {
     }
 
     /**
-     * Parses the value of {@code -stderrthreshold}: a name or a zero-based number.
+     * Parses the value of {@code -stderrthreshold}: a severity name or its zero-based number.
      *
-     * @throws IllegalArgumentException if it is neither
+     * @throws IllegalArgumentException if the value is invalid
      */
     static Severity parse(String text) {
         for (Severity severity : values()) {

@@ -25,7 +25,7 @@ import java.util.Set;
 public final class FuseCommand implements Command {
     private static final FlagTable FLAGS =
             FlagTable.of(List.of(Flag.text("o", "", "comma-separated weed mount flags: filer=…,filer.path=…")));
-    /** Options that mount(8) adds, or that are always in effect. */
+    /** Mount options to ignore, because mount(8) adds them itself or they are always in effect. */
     private static final Set<String> IGNORED_OPTIONS = Set.of(
             "rw",
             "dev",
@@ -137,7 +137,7 @@ public final class FuseCommand implements Command {
 
     /** Returns the command that launched this process. */
     private static List<String> launchCommand() throws IOException {
-        // Read /proc, because Java reports the arguments only if they are short.
+        // Read /proc directly, because Java does not report the arguments of a long command line.
         List<String> words =
                 List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
         int name = words.indexOf("fuse");

@@ -64,11 +64,12 @@ public final class MountCommand implements Command {
     private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();
         ProcessContext context = invocation.context();
-        // Read /proc, because Java reports the arguments only if they are short.
+        // Read /proc directly, because Java does not report the arguments of a long command line.
         List<String> command =
                 List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
         Restart restart = Restart.of(command, context.environment());
-        // Accessing a directory that this process is about to serve would deadlock.
+        // With an inherited FUSE connection, do not access the mount point: this process is not serving it yet and
+        // would deadlock.
         Path directory = restart.hasConnection()
                 ? LocalPath.of(flags.text("dir")).toAbsolutePath().normalize()
                 : directory(flags);
@@ -100,7 +101,7 @@ public final class MountCommand implements Command {
         }
     }
 
-    /** Returns the directory for mounts' local state. */
+    /** Returns the directory in which mounts keep their local state. */
     static Path cache(ProcessContext context) {
         return context.home()
                 .map(home -> home.resolve(".cache/kelp"))

@@ -24,8 +24,8 @@ final class MountFlags {
     private static final int MAX_CHUNK_MEBIBYTES = 64;
     private static final int MAX_BUFFER_MEBIBYTES = 1 << 20;
     /**
-     * The default write buffer is only this fraction of the heap, because data is copied in transit and file segments
-     * grow by doubling.
+     * The write buffer defaults to the heap size divided by this value. That leaves headroom for in-flight copies of
+     * the data and for file segments, which double in size as they grow.
      */
     private static final int DEFAULT_HEAP_DIVISOR = 8;
 
@@ -123,7 +123,7 @@ final class MountFlags {
     /**
      * Builds the mount options from the flags.
      *
-     * @param cache default directory for writes that cannot be stored
+     * @param cache default spill directory for writes that the cluster cannot accept
      */
     static MountOptions options(FlagValues flags, Path directory, Path cache) throws InvalidArgumentsException {
         if (!flags.isOn("defaultPermissions")) {

@@ -38,7 +38,7 @@ final class ArchiveNames {
 
     private ArchiveNames() {}
 
-    /** Returns the name without empty components, {@code ..} or unprintable characters. */
+    /** Sanitizes a name by dropping empty path components and replacing {@code ..} and unprintable characters. */
     static String safe(String name) {
         List<String> parts = new ArrayList<>();
         for (String part : name.split("/")) {
@@ -60,7 +60,10 @@ final class ArchiveNames {
         return name.endsWith(".gz") ? name : name + ".gz";
     }
 
-    /** Returns the value of the {@code Ext} field: an extension for the MIME type, if the name has none. */
+    /**
+     * Returns the value of the {@code Ext} field: the file extension for the MIME type, or an empty string if the name
+     * already has an extension.
+     */
     static String extension(String name, String mime) {
         String last = name.substring(name.lastIndexOf('/') + 1);
         if (last.lastIndexOf('.') > 0) return "";

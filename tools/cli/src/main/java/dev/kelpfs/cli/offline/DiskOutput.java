@@ -63,7 +63,7 @@ final class DiskOutput extends OutputStream {
         complete = true;
     }
 
-    /** Deletes the file unless it was completed. */
+    /** Deletes the partial file unless {@link #complete} was called. */
     @Override
     public void close() throws IOException {
         if (complete) return;

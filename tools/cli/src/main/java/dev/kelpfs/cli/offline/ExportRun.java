@@ -10,7 +10,7 @@ import dev.kelpfs.storage.repair.VolumeScan;
 import java.io.IOException;
 import java.util.OptionalLong;
 
-/** Scans a volume once and passes the selected files to a sink. Not thread-safe. */
+/** Scans a volume in a single pass and sends the selected files to a sink. Not thread-safe. */
 final class ExportRun {
     private final ProcessContext context;
     private final ToolRun tool;
@@ -29,7 +29,7 @@ final class ExportRun {
     }
 
     /**
-     * Selects the files to export.
+     * Criteria for selecting the files to export.
      *
      * @param sinceEpochSeconds files modified before this time are skipped
      * @param deleted whether to include deleted and overwritten files

@@ -59,7 +59,7 @@ final class FileListing implements ExportSink {
                 Long.toString(record.end()));
     }
 
-    /** Escapes characters that would end a cell or a line. */
+    /** Escapes tabs, line breaks and backslashes in a field of the tab-separated output. */
     private static String cell(String text) {
         return text.replace("\\", "\\\\")
                 .replace("\t", "\\t")

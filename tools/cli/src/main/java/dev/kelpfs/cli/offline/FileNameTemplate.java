@@ -33,11 +33,12 @@ final class FileNameTemplate {
     }
 
     /**
-     * The field values for one file.
+     * The template field values for one file.
      *
      * @param id the needle key in decimal
      * @param key the file id, such as {@code 3,01637037d6}
-     * @param extension includes the dot; empty if the name already has one, or none is known for the MIME type
+     * @param extension the file extension, including the dot; empty if the name already has an extension or the MIME
+     *     type is unknown
      */
     record Values(String id, String name, String mime, String key, String extension) {}
 

@@ -138,7 +138,7 @@ public final class FixCommand implements Command {
         }
     }
 
-    /** Returns the volumes to fix, by directory. */
+    /** Returns the volumes to fix, grouped by directory. */
     private static Map<Path, List<VolumeFiles>> selectedVolumes(Invocation invocation)
             throws IOException, InvalidArgumentsException {
         CollectionName collection = VolumeFileFlags.collection(invocation);

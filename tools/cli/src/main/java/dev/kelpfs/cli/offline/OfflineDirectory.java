@@ -29,7 +29,8 @@ final class OfflineDirectory implements AutoCloseable {
     /**
      * Locks a directory whose volumes will be modified.
      *
-     * @throws IOException if another process is using it; the message identifies the process and explains what to do
+     * @throws IOException if another process holds the lock; the message identifies that process and explains what to
+     *     do
      */
     static OfflineDirectory lock(ProcessContext process, Path directory) throws IOException {
         Disk disk = process.disk().get();

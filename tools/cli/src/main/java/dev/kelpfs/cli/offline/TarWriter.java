@@ -10,7 +10,7 @@ import java.util.Map;
 
 /**
  * Writes a tar archive. Values that do not fit the fixed header fields go into a preceding pax extended header, which
- * every tool from the last twenty years can read. Not thread-safe.
+ * all modern tar implementations can read. Not thread-safe.
  *
  * <p>Source: https://pubs.opengroup.org/onlinepubs/9699919799/utilities/pax.html, Extended Description.
  */
@@ -24,7 +24,7 @@ final class TarWriter {
     private static final byte EXTENDED_HEADER = 'x';
 
     private final OutputStream out;
-    /** Remaining bytes of the current file. */
+    /** Number of bytes still to be written for the current file. */
     private long remaining;
 
     private int padding;
@@ -40,10 +40,10 @@ final class TarWriter {
      */
     void begin(String name, long bytes, long modified) throws IOException {
         if (remaining != 0)
-            throw new IllegalStateException(remaining + " bytes are missing from the file before " + name);
+            throw new IllegalStateException("cannot start " + name + ": the previous file is " + remaining + " bytes short");
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         Map<String, String> extended = new LinkedHashMap<>();
-        // Bytes above 127 have no defined meaning in the ustar header.
+        // Non-ASCII names also need a pax header, because the ustar header does not define an encoding for them.
         if (text.length > NAME_BYTES || text.length != name.length()) extended.put("path", name);
         if (bytes > MAX_OCTAL) extended.put("size", Long.toString(bytes));
         if (modified > MAX_OCTAL) extended.put("mtime", Long.toString(modified));
@@ -78,7 +78,7 @@ final class TarWriter {
         return (int) (-bytes & BLOCK - 1);
     }
 
-    /** Encodes pax records. Each starts with its length, which includes the digits of the length itself. */
+    /** Encodes pax records. Each record starts with its total length, which includes the length field itself. */
     private static byte[] records(Map<String, String> values) {
         ByteArrayOutputStream records = new ByteArrayOutputStream();
         values.forEach((key, value) -> {

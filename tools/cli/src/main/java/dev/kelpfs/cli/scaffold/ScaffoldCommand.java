@@ -18,7 +18,7 @@ import java.util.List;
 
 /** The {@code weed scaffold} command. Source: docs/protocol/command-line.md, Other commands. */
 public final class ScaffoldCommand implements Command {
-    /** Sample names accepted by {@code -config}. */
+    /** Names of the sample configuration files that {@code -config} accepts. */
     static final List<String> SAMPLES = List.of(
             "filer", "notification", "replication", "security", "master", "volume", "shell", "credential", "admin");
 

@@ -1,6 +1,6 @@
 /**
- * The {@code scaffold} subcommand and its sample files, which are stored next to it as resources. They list every key
- * of every configuration file with its default and purpose. A test checks them against the known keys.
+ * The {@code scaffold} subcommand and its sample configuration files, which are packaged as resources. The samples list
+ * every configuration key with its default and purpose; a test checks them against the known keys.
  */
 @NullMarked
 package dev.kelpfs.cli.scaffold;

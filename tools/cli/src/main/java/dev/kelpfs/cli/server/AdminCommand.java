@@ -37,7 +37,7 @@ public final class AdminCommand implements ServingCommand {
         flags.add(Flag.text(
                 "s3",
                 "",
-                "S3 gateway for bucket operations, such as http://localhost:8333; empty uses one run by weed s3"));
+                "S3 gateway for bucket operations, such as http://localhost:8333;" + " if empty, a running weed s3 gateway is used"));
         flags.add(Flag.text("filerGroup", "", "filer group").ignored("filer groups in the console"));
         flags.add(AdminFlags.LOGINS.get(0).named("adminUser"));
         flags.add(AdminFlags.LOGINS.get(1).named("adminPassword"));

@@ -7,12 +7,12 @@ import java.util.List;
 final class AdminFlags {
     private static final String ROLES = "read-only logins (create a user with the kelp:Read policy instead)";
 
-    /** Flags that {@code weed admin} takes under these names, and a combined server with the prefix {@code admin.}. */
+    /** Flags shared by {@code weed admin} and the combined server, which prefixes them with {@code admin.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 23646, "console port"),
             Flag.text("ip.bind", "", "listen address; empty uses -ip.bind if given, otherwise localhost only"),
             Flag.integer("port.grpc", 0, "gRPC port for workers").ignored("workers"),
-            Flag.text("dataDir", "", "directory for chart history; defaults to admin in the first data directory"),
+            Flag.text("dataDir", "", "directory for chart history; defaults to the admin subdirectory of the first data directory"),
             Flag.text(
                     "urlPrefix",
                     "",
@@ -20,7 +20,9 @@ final class AdminFlags {
             Flag.text("s3.url", "", "public URL of the S3 gateway for links, such as https://s3.example.com"),
             Flag.toggle("readOnly", false, "reject all changes"));
 
-    /** Flags for logins other than S3 access keys, under their {@code weed mini} names. */
+    /**
+     * Flags for password logins, as opposed to logins with an S3 access key. Uses the flag names of {@code weed mini}.
+     */
     static final List<Flag> LOGINS = List.of(
             Flag.text("user", "admin", "user name for a login in addition to S3 access keys"),
             Flag.text("password", "", "password for that login; empty disables it")

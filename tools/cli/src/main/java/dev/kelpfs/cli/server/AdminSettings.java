@@ -29,8 +29,8 @@ final class AdminSettings {
     /**
      * Returns the listener settings. The ports are bound to localhost unless the flags specify otherwise.
      *
-     * @param process the process-wide listen address; empty if none was given
-     * @param advertised this machine's advertised name
+     * @param processBindAddress the process-wide listen address; empty if none was given
+     * @param advertised this machine's advertised host name
      */
     static ServerSettings server(
             ScopedFlags flags, String process, String advertised, OptionalInt metrics, SecuritySettings security)
@@ -76,9 +76,9 @@ final class AdminSettings {
     }
 
     /**
-     * Uses the filer in this process, which must start first.
+     * Creates a console that uses the in-process filer, which must be started first.
      *
-     * @param link gets the address that logs in once
+     * @param link receives the one-time login link
      */
     static Component component(ConsoleConfig config, Consumer<String> link) {
         return new Component(
@@ -88,9 +88,9 @@ final class AdminSettings {
     }
 
     /**
-     * Creates a console for filers in other processes.
+     * Creates a console that connects to remote filers.
      *
-     * @param filers the filer addresses; empty discovers them through the masters
+     * @param filers the filer addresses; if empty, they are discovered through the masters
      */
     static Component component(ConsoleConfig config, List<ServerAddress> filers, Consumer<String> link) {
         return new Component(

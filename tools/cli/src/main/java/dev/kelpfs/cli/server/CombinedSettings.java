@@ -100,7 +100,8 @@ final class CombinedSettings {
                 flags.text("rack"),
                 VolumeCommand.idle(common),
                 preStop(settings)));
-        // Each bucket, collection and TTL needs separate volumes, and the default of eight is only enough for one.
+        // Each bucket, collection and TTL needs its own volumes, and the default limit of eight is enough for only one
+        // bucket.
         boolean needsMany = hasFiler(flags);
         return Optional.of(
                 needsMany && !volumeFlags.isGiven("max") ? config.withMaxVolumes(VOLUMES_FOR_BUCKETS) : config);
@@ -203,14 +204,17 @@ final class CombinedSettings {
 
     /**
      * Returns the pre-stop delay, which gives clients time to learn from the master that this server is leaving. If the
-     * only master stops at the same time, the delay is pointless and applies only if the flag is set explicitly.
+     * only master runs in this process, it stops too, so the delay is skipped unless the flag is set explicitly.
      */
     private Duration preStop(VolumeSettings settings) throws StartException {
         boolean useless = flags.isOn("master") && masters().size() == 1 && !volumeFlags.isGiven("preStopSeconds");
         return useless ? Duration.ZERO : settings.preStop();
     }
 
-    /** Returns the metrics port. One port serves the whole process; it belongs to the master if there is one. */
+    /**
+     * Returns the metrics port, which is shared by the whole process. If the process runs a master, the master listens
+     * on this port.
+     */
     private int metricsPort() throws StartException {
         return common.optionalPort("metricsPort");
     }

@@ -8,11 +8,12 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * One server in a process, with validated settings and ready to start.
+ * A server within a process, with its settings validated, ready to be started.
  *
  * @param kind the server's name in messages
- * @param role selects its certificates: sections {@code grpc.<role>} and {@code https.<role>} of {@code security.toml}
- * @param companions started after the server
+ * @param role selects the server's certificates from the {@code grpc.<role>} and {@code https.<role>} sections of
+ *     {@code security.toml}
+ * @param companions in-process clients that are started after the server
  */
 record Component(String kind, String role, ServerFactory factory, List<Companion> companions) {
     Component {
@@ -23,7 +24,7 @@ record Component(String kind, String role, ServerFactory factory, List<Companion
         this(kind, role, factory, List.of());
     }
 
-    /** Returns a copy that hands the started server to other components in this process. */
+    /** Returns a copy of this component that calls the listener once the server has started. */
     Component onStarted(Consumer<Server> listener) {
         return new Component(
                 kind,

@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * On SIGHUP, reloads the settings that do not need a restart: the white list, token keys and certificates. Certificates
- * are also reloaded every few hours. Invalid settings change nothing. Thread-safe.
+ * are also reloaded every few hours. If the new settings are invalid, the old ones stay in effect. Thread-safe.
  *
  * <p>Source: docs/protocol/command-line.md, Signals.
  */
@@ -34,7 +34,7 @@ final class ConfigurationReloader implements AutoCloseable {
     private final ServerConfiguration configuration;
     private final String whiteList;
     private final PeriodicTask certificates;
-    /** Guarded by {@code this}, as is the next field. */
+    /** Reload hooks of the running servers. */
     @GuardedBy("this")
     private final List<Part> parts = new ArrayList<>();
 
@@ -58,7 +58,10 @@ final class ConfigurationReloader implements AutoCloseable {
         if (configuration.tls().isUsed()) certificates.start();
     }
 
-    /** Registers a started server. If SIGHUP arrived while it was starting, it gets the reloaded settings. */
+    /**
+     * Registers a started server. If SIGHUP arrived during its startup, applies the reloaded settings to it
+     * immediately.
+     */
     synchronized void add(Consumer<SecuritySettings> applySecurity, Runnable reload) {
         parts.add(new Part(applySecurity, reload));
         if (latest != null) applySecurity.accept(latest);
@@ -81,8 +84,8 @@ final class ConfigurationReloader implements AutoCloseable {
             Configuration fresh = configuration.reload();
             fresh.warnings().forEach(warning -> LOG.warn("{}", warning));
             SecuritySettings security = SecuritySettings.of(fresh, whiteList);
-            // All servers get the same settings, so if they are invalid, the first server rejects them before any has
-            // changed.
+            // All servers get the same settings, so the first server rejects invalid ones before any server has applied
+            // them.
             parts.forEach(part -> part.applySecurity().accept(security));
             latest = security;
             LOG.info("HUP: reloaded white list, signing keys and certificates; other settings require a restart");

@@ -47,9 +47,9 @@ final class DirectoryFlags {
     }
 
     /**
-     * Like {@link #prepare}, but for any setting.
+     * Like {@link #prepare}, but also accepts configuration keys.
      *
-     * @param setting for messages: a flag including its hyphen, or a configuration key
+     * @param setting the name to use in messages: a flag including its hyphen, or a configuration key
      */
     Path prepareSetting(String setting, String text) throws StartException {
         if (text.isEmpty()) {
@@ -108,7 +108,7 @@ final class DirectoryFlags {
         throw new StartException(setting + " refers to the home directory of unknown user " + user);
     }
 
-    /** Describes an error, because file system exceptions often contain only the path. */
+    /** Returns a readable reason for an error; file system exception messages often contain only the path. */
     private static String reason(IOException failed) {
         return switch (failed) {
             case NoSuchFileException _ -> "a parent directory is missing";

@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sends bucket events to the same queue types that filers use for change notifications, with the same setting names,
- * and also to NATS and AMQP.
+ * Opens the queues that receive bucket events. Supports the same queue types and setting names as filer change
+ * notifications, plus NATS and AMQP.
  */
 final class EventQueues implements EventTargets {
     private final TextFileReader files;
@@ -58,7 +58,7 @@ final class EventQueues implements EventTargets {
         }
     }
 
-    /** Returns the target's endpoints without their paths, which are secrets for many services. */
+    /** Returns the target's endpoints without their paths, because many services embed secrets in the path. */
     private static List<URI> endpoints(TargetDefinition definition) throws ConfigurationException {
         List<String> addresses = definition.kind().equals("webhook")
                 ? List.of(definition.setting("endpoint"))

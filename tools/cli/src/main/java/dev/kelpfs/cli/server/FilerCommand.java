@@ -98,7 +98,7 @@ public final class FilerCommand implements ServingCommand {
         return withGateways(flags, Set.of(ROLE));
     }
 
-    /** Adds the roles of the gateways that the flags enable alongside a filer. */
+    /** Returns the given roles plus those of the gateways that the flags enable. */
     static Set<String> withGateways(FlagValues flags, Set<String> others) {
         Set<String> roles = new TreeSet<>(others);
         for (String gateway : List.of(S3Settings.ROLE, WebDavSettings.ROLE, SftpSettings.ROLE)) {

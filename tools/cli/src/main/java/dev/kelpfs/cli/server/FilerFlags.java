@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Filer flags. Source: docs/protocol/command-line.md, weed filer. */
 final class FilerFlags {
-    /** Filer flags that {@code server} also takes, with the prefix {@code filer.}. */
+    /** Filer flags that {@code weed server} also accepts, with the prefix {@code filer.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 8888, "HTTP port"),
             Flag.integer("port.grpc", 0, "gRPC port; 0 uses the HTTP port plus 10000"),

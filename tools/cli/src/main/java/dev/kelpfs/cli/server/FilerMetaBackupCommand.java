@@ -34,7 +34,7 @@ public final class FilerMetaBackupCommand implements Command {
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "address of the filer to back up"),
             Flag.text("config", "", "file in filer.toml format that configures the backup store"),
-            Flag.text("defaultStoreDir", ".", "backup directory, if that file does not configure a database"),
+            Flag.text("defaultStoreDir", ".", "backup directory, if the -config file does not configure a database"),
             Flag.text("filerDir", "/", "filer directory to back up").rejected(PARTIAL_BACKUP),
             Flag.text("includePrefixes", "", "back up only these directories").rejected(PARTIAL_BACKUP),
             Flag.text("excludePrefixes", "", "exclude these directories").rejected(PARTIAL_BACKUP),

@@ -91,7 +91,7 @@ public final class FilerMigrateCommand implements Command {
 
     private static StoreMigration.Target target(Invocation invocation) throws StartException {
         Path directory = LocalPath.of(invocation.flags().text("to"));
-        // Do not search other locations, which would find the running filer's filer.toml.
+        // Look only in this directory: the usual search path would find the running filer's filer.toml.
         if (!Files.isRegularFile(directory.resolve("filer.toml"))) {
             throw new StartException("-to must be a directory that contains a filer.toml, got \"" + directory + "\"");
         }

@@ -14,7 +14,10 @@ import dev.kelpfs.sync.notify.Notifications;
 import java.io.IOException;
 import java.util.List;
 
-/** Attaches a companion to a filer that publishes its changes to the queues in {@code notification.toml}. */
+/**
+ * Adds a companion to a filer component that publishes the filer's changes to the queues configured in
+ * {@code notification.toml}.
+ */
 final class FilerNotifications {
     private FilerNotifications() {}
 

@@ -39,9 +39,9 @@ final class FilerSettings {
      * Settings that come from process-wide flags.
      *
      * @param directory the metadata store directory
-     * @param readOnlyPort 0 for none
-     * @param allowsAllEndpoints whether remote storage may be on restricted networks, such as a cloud metadata
-     *     service's
+     * @param readOnlyPort the read-only HTTP port; 0 for none
+     * @param allowsAllEndpoints whether remote storage endpoints may be on restricted networks, such as the address of
+     *     a cloud metadata service
      */
     @SuppressWarnings("AvoidCommonTypeNames") // java.lang.Process is not used here.
     record Process(

@@ -26,9 +26,9 @@ record HostAddresses(String advertised, String bind, String metricsBind) {
     }
 
     /**
-     * Returns the address to advertise, which must be one on which the server listens.
+     * Returns the address to advertise for a bind address.
      *
-     * @param detected used if the server binds the wildcard address
+     * @param detected supplies the address to advertise if the server binds the wildcard address
      */
     static String reachable(String bind, Supplier<String> detected) {
         return WILDCARD_ADDRESSES.contains(bind) ? detected.get() : bind;
@@ -41,7 +41,7 @@ record HostAddresses(String advertised, String bind, String metricsBind) {
         return new HostAddresses(advertised, bind, metrics);
     }
 
-    /** Applies a component's own {@code ip.bind} override. Its metrics stay on the process-wide address. */
+    /** Applies a component's {@code ip.bind} override. The metrics port keeps the process-wide address. */
     HostAddresses of(ScopedFlags component) {
         String override = component.text("ip.bind");
         return override.isEmpty()

@@ -7,8 +7,8 @@ import dev.kelpfs.serving.ServerSettings;
 import java.nio.file.Path;
 
 /**
- * The {@code -localSocket} flag. If it is not set, SeaweedFS's default path is used, and the server starts even if that
- * path is unusable.
+ * The {@code -localSocket} flag. If it is not set, the socket uses SeaweedFS's default path, and a failure to bind that
+ * path does not prevent startup.
  */
 final class LocalSocketFlag {
     private LocalSocketFlag() {}

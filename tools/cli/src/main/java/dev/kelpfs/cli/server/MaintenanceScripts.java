@@ -80,7 +80,8 @@ final class MaintenanceScripts implements AutoCloseable {
     }
 
     /**
-     * Wraps a script in lock and unlock unless it mentions the lock, which commands that modify the cluster require.
+     * Wraps a script in {@code lock} and {@code unlock}, unless it already contains "lock". Commands that modify the
+     * cluster require the lock.
      */
     private static String withLock(String commands) {
         return commands.contains("lock") ? commands : "lock\n" + commands + "\nunlock\n";
@@ -124,7 +125,7 @@ final class MaintenanceScripts implements AutoCloseable {
         }
     }
 
-    /** Writes each line to the log. Not thread-safe. */
+    /** An output stream that logs each line written to it. Not thread-safe. */
     private static final class LoggedLines extends OutputStream {
         private static final int MAX_BYTES = 8 << 10;
 

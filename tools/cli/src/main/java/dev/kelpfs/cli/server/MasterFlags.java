@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Master flags. Source: docs/protocol/command-line.md, weed master. */
 final class MasterFlags {
-    /** Master flags that {@code server} also takes, with the prefix {@code master.}. */
+    /** Master flags that {@code weed server} also accepts, with the prefix {@code master.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 9333, "HTTP port"),
             Flag.integer("port.grpc", 0, "gRPC port; 0 uses the HTTP port plus 10000"),
@@ -44,8 +44,7 @@ final class MasterFlags {
             Flag.toggle(
                     "raftBootstrap",
                     false,
-                    "bootstrap a new cluster with a majority of -peers;"
-                            + " use only if the others never belonged to a cluster. Ignored if state exists"),
+                    "bootstrap a new cluster with a majority of -peers;" + " use only if the missing peers never belonged to a cluster. Ignored if state exists"),
             Flag.duration(
                     "heartbeatInterval",
                     "300ms",
@@ -53,8 +52,7 @@ final class MasterFlags {
             Flag.duration(
                     "electionTimeout",
                     "10s",
-                    "start an election after between one and two times this long without a leader"
-                            + " heartbeat; default 300ms"),
+                    "time without a leader heartbeat before an election starts, randomized up to twice" + " this value; default 300ms"),
             Flag.toggle("telemetry", true, "accepted for compatibility; Kelp never sends telemetry"),
             Flag.text("telemetry.url", "", "accepted for compatibility; Kelp never sends telemetry"));
 

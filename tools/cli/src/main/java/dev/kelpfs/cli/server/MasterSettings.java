@@ -108,8 +108,8 @@ final class MasterSettings {
     }
 
     /**
-     * Returns the election timeout. As in SeaweedFS, it ranges from the flag's value to twice that. Without the flag it
-     * is much shorter than SeaweedFS's default of ten seconds.
+     * Returns the election timeout. As in SeaweedFS, it is randomized between one and two times the flag's value. If
+     * the flag is not set, the timeout is much shorter than SeaweedFS's default of ten seconds.
      */
     private ElectionTimeout election() throws StartException {
         ElectionTimeout election = ElectionTimeout.DEFAULT;

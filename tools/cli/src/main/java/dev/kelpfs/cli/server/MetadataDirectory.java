@@ -11,18 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Locates a filer's embedded metadata store: the directory from {@code filer.toml}, such as {@code dir} in
- * {@code [leveldb2]}, or else the one from the command line. If existing metadata is found elsewhere, the filer does
- * not start with an empty store, since all files would appear to be lost.
+ * Locates a filer's embedded metadata store. The directory comes from {@code filer.toml}, such as {@code dir} in
+ * {@code [leveldb2]}, or else from the command line. If existing metadata is found elsewhere, startup fails, because
+ * with an empty store all files would appear to be lost.
  */
 final class MetadataDirectory {
-    /** Name of the store within that directory. */
+    /** Name of the subdirectory that holds the store. */
     static final String STORE = "filer";
     /** Name of SeaweedFS's store directory. */
     private static final String SEAWEED_STORE = "filerldb2";
     /**
-     * First database in a SeaweedFS store: for [leveldb2], for [leveldb3], and the directory itself for the other
-     * stores.
+     * Relative paths at which a SeaweedFS store keeps its first database: one for [leveldb2], one for [leveldb3], and
+     * the store directory itself for other store types.
      */
     private static final List<String> SEAWEED_DATABASES = List.of("00", "_main", "");
     /** A file that every LevelDB-style database contains. */
@@ -45,8 +45,8 @@ final class MetadataDirectory {
     /**
      * Returns the store's parent directory.
      *
-     * @param fallback the directory to use if the configuration has none
-     * @param fallbackText that directory as typed; it may not exist
+     * @param fallback supplies the directory if the configuration does not set one
+     * @param fallbackText the fallback directory as given on the command line; it may not exist
      * @return an existing, writable directory
      */
     Path find(Configuration configuration, Fallback fallback, String fallbackText) throws StartException {
@@ -72,7 +72,10 @@ final class MetadataDirectory {
         return disk.exists(directory.resolve(DATABASE_MARKER));
     }
 
-    /** Prevents an empty filer from starting in a directory that holds a SeaweedFS filer's store. */
+    /**
+     * Fails if the directory holds only a SeaweedFS filer's store, so that the filer does not start with an empty
+     * namespace.
+     */
     void requireNoSeaweedStore(Path directory) throws StartException {
         if (disk.isDirectory(directory.resolve(STORE))) return;
         Path nested = directory.resolve(SEAWEED_STORE);

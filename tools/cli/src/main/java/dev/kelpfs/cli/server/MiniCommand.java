@@ -143,8 +143,8 @@ public final class MiniCommand implements ServingCommand {
     }
 
     /**
-     * Returns whether the working directory is Kelp's own checkout or unpacked archive, where data should not be mixed
-     * with its files. Data left there by an earlier run stays in use.
+     * Returns whether the working directory is a Kelp checkout or unpacked release, where data should not be mixed with
+     * program files. Returns false if an earlier run already stored data there, so that the data stays in use.
      */
     private static boolean isInstallDirectory(Disk disk) {
         return disk.exists(Path.of("weed"))
@@ -158,7 +158,7 @@ public final class MiniCommand implements ServingCommand {
         return HostAddresses.reachable(bind, () -> "");
     }
 
-    /** Returns 1% of the disk size, rounded to a power of two. */
+    /** Returns the default volume size limit in MiB: 1% of the disk size, rounded up to a power of two and clamped. */
     private static int volumeMebibytes(FlagValues flags, ProcessContext context) throws StartException {
         Path data =
                 new DirectoryFlags(context).prepareAll("dir", flags.text("dir")).getFirst();

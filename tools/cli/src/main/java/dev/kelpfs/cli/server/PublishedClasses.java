@@ -3,8 +3,8 @@ package dev.kelpfs.cli.server;
 import java.util.List;
 
 /**
- * Parent class loader for plugins. Exposes only the store interface, the settings and the logging API; a plugin bundles
- * everything else, in whichever versions it needs.
+ * Parent class loader for plugins. Exposes only the store interface, the settings classes and the logging API; plugins
+ * must bundle all other dependencies.
  */
 final class PublishedClasses extends ClassLoader {
     private static final List<String> PACKAGES =

@@ -20,7 +20,7 @@ final class ReportedFlags {
                         .startInstant()
                         .map(start -> Long.toString(start.toEpochMilli()))
                         .orElse("0");
-        // Both flag sets may contain the options file flag.
+        // The global and command flags may both include the options file flag; report it only once.
         Stream<ShownFlag> global =
                 invocation.global().shown().stream().filter(flag -> !flag.name().equals(FlagTable.OPTIONS));
         List<ProcessFlags.Value> values = Stream.concat(invocation.flags().shown().stream(), global)

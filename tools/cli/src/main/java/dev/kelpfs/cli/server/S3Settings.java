@@ -37,7 +37,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * S3 gateway settings, and the message that announces its first access key. Source: docs/protocol/s3.md, Identities.
+ * Builds the S3 gateway settings, and prints the access key generated on first start. Source: docs/protocol/s3.md,
+ * Identities.
  */
 final class S3Settings {
     static final String ROLE = "s3";
@@ -126,7 +127,7 @@ final class S3Settings {
                 "-" + flags.name("defaultFileMode") + " must be an octal file mode such as 0644, got " + mode);
     }
 
-    /** Returns a URL's host as clients sign it, omitting the scheme's default port. */
+    /** Returns a URL's host in the form used in request signatures, without the scheme's default port. */
     private static String signedHost(String url, String flag) throws StartException {
         if (url.isEmpty()) return "";
         URI parsed;
@@ -220,7 +221,7 @@ final class S3Settings {
         }
     }
 
-    /** Uses the filer in this process, which must start first. */
+    /** Creates a gateway that uses the in-process filer, which must be started first. */
     static Component component(S3Config config, PrintStream out) {
         return new Component(
                 "S3 gateway",
@@ -229,7 +230,7 @@ final class S3Settings {
     }
 
     /**
-     * Creates a gateway for filers in other processes.
+     * Creates a gateway that connects to remote filers.
      *
      * @param filers the filer addresses
      */
@@ -240,7 +241,7 @@ final class S3Settings {
                 context -> started(S3Server.start(config, filers, context.environment()), config, out));
     }
 
-    /** Prints a newly generated access key to the terminal, not to a persistent log. */
+    /** Arranges for a newly generated access key to be printed to the terminal, keeping it out of the log. */
     private static Server started(S3Server gateway, S3Config config, PrintStream out) {
         AtomicReference<String> nextHeading = new AtomicReference<>("S3 is ready. To use it, paste this:");
         gateway.announceFirstKey(key -> {

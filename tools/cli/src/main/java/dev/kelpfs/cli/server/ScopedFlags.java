@@ -73,17 +73,17 @@ record ScopedFlags(FlagValues values, String prefix) {
         return (int) inRange(flag, values.unsigned(name(flag)), from, to);
     }
 
-    /** Returns a required port, 1 to 65535. */
+    /** Returns the value of a required port flag, between 1 and 65535. */
     int port(String flag) throws StartException {
         return integer(flag, 1, MAX_PORT);
     }
 
-    /** Returns a port, or 0, which has a flag-specific meaning. */
+    /** Returns the value of a port flag that may be 0; the meaning of 0 depends on the flag. */
     int optionalPort(String flag) throws StartException {
         return integer(flag, 0, MAX_PORT);
     }
 
-    /** Returns the gRPC port for an HTTP port: the value of its flag if set, otherwise the HTTP port plus 10000. */
+    /** Returns the gRPC port: the value of {@code port.grpc} if set, otherwise the HTTP port plus 10000. */
     int grpcPort(int httpPort) throws StartException {
         int port = optionalPort("port.grpc");
         if (port != 0) return port;

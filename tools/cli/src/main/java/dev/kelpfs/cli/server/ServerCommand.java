@@ -28,7 +28,7 @@ public final class ServerCommand implements ServingCommand {
     static final String SFTP = "sftp.";
     static final String ADMIN = "admin.";
 
-    /** Lower than the default for {@code weed filer}. */
+    /** Default for {@code -filer.dirListLimit}, which is lower than in {@code weed filer}. */
     private static final String LIST_LIMIT = "1000";
 
     private static final FlagTable FLAGS = FlagTable.of(flagList());

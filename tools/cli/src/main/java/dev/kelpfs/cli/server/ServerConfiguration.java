@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 final class ServerConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConfiguration.class);
     private static final String REFRESH_INTERVAL = "WEED_TLS_CERT_REFRESH_INTERVAL";
-    /** Servers that other servers call over HTTP. */
+    /** Roles that receive HTTP requests from other servers. */
     private static final Set<String> CALLED_BY_OTHERS = Set.of("master", "volume", "filer");
-    /** Servers that use gRPC only as clients. */
+    /** Roles that use gRPC only as clients. */
     private static final Set<String> WITHOUT_GRPC = Set.of(WebDavSettings.ROLE, SftpSettings.ROLE, AdminSettings.ROLE);
 
     private static final Duration DEFAULT_REFRESH_INTERVAL = Duration.ofHours(5);
@@ -54,11 +54,12 @@ final class ServerConfiguration {
     }
 
     /**
-     * Loads the configuration files, and logs warnings about them and about the flags.
+     * Loads the configuration files, and logs warnings about the configuration and flags.
      *
      * @param files files to load in addition to {@code security.toml}
      * @param roles the process's roles, such as {@code master} and {@code volume}
-     * @throws StartException if a file cannot be parsed, or a setting is invalid or requests an unsupported protection
+     * @throws StartException if a file cannot be parsed, or a setting is invalid or enables an unsupported security
+     *     feature
      */
     static ServerConfiguration read(Invocation invocation, List<String> files, Set<String> roles)
             throws StartException {
@@ -97,8 +98,8 @@ final class ServerConfiguration {
     }
 
     /**
-     * Warns if TLS is enabled for only one direction of HTTP. Servers use a single scheme for all requests to each
-     * other and for the URLs that they give to clients.
+     * Warns if TLS is enabled for only inbound or only outbound HTTP. Servers use a single scheme for all requests to
+     * each other and for the URLs that they return to clients.
      */
     private static void warnAboutMixedHttp(String role, ServerTls tls) {
         if (tls.http().isPresent() && tls.outgoing().tls().isEmpty()) {
@@ -128,7 +129,7 @@ final class ServerConfiguration {
     }
 
     /**
-     * Logs which gRPC ports are unauthenticated, so that operators do not assume a protection that is missing.
+     * Logs which gRPC ports are unauthenticated, so that operators do not mistakenly assume they are protected.
      *
      * @param whiteList the white list from the command line
      */
@@ -179,7 +180,7 @@ final class ServerConfiguration {
     /**
      * Reloads the configuration files.
      *
-     * @throws ConfigurationException if they cannot replace the current configuration
+     * @throws ConfigurationException if the new configuration is invalid or cannot be applied at runtime
      */
     Configuration reload() throws ConfigurationException {
         return loader.loadStrict(files, initial);

@@ -35,11 +35,11 @@ import org.slf4j.LoggerFactory;
 final class ServerProcess implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerProcess.class);
 
-    /** Maximum number of event loops. With more cores than this, the loops are not the bottleneck. */
+    /** Maximum number of HTTP event loops. On machines with more cores, the event loops are not the bottleneck. */
     private static final int MAX_HTTP_LOOPS = 32;
 
     private static final int RPC_LOOPS = 2;
-    /** Delay before checking again whether a database has been released. */
+    /** Interval at which a standby filer checks whether the active filer has released the database. */
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private final ProcessContext context;
@@ -57,7 +57,8 @@ final class ServerProcess implements AutoCloseable {
     private final FutureTask<Runtimes> runtimes;
 
     /**
-     * Set once running servers are asked to stop. Stays false after a failed start, so that only one line is logged.
+     * Set when a stop is requested after a successful start. Stays false after a failed start, so that shutdown
+     * messages do not follow the error.
      */
     private boolean served;
 
@@ -65,8 +66,8 @@ final class ServerProcess implements AutoCloseable {
     private record Runtimes(HttpRuntime http, RpcRuntime rpc, PrometheusRegistry metrics) {}
 
     /**
-     * Returns immediately. Another thread creates the event loops while the caller reads flags and prepares
-     * directories, which takes about as long. {@link #close} shuts them down whether or not a server was started.
+     * Creates the process without blocking. A background thread creates the event loops while the caller reads flags
+     * and prepares directories. {@link #close} shuts the loops down even if no server was started.
      */
     private ServerProcess(
             ProcessContext context,
@@ -95,8 +96,8 @@ final class ServerProcess implements AutoCloseable {
                 configuration,
                 command.whiteList(invocation.flags()),
                 ReportedFlags.of(command.name(), invocation))) {
-            // Validate all settings before starting any server, so that a bad flag for the second does not leave files
-            // behind from the first.
+            // Validate all settings before starting any server, so that an invalid flag for one server does not leave
+            // another server's files behind.
             for (Component component : command.components(invocation, configuration.initial())) {
                 if (!process.start(component)) break;
             }
@@ -104,7 +105,10 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /** Links the native disk calls, the slowest startup step, while flags and settings are being read. */
+    /**
+     * Links the native disk functions in the background while flags and settings are being read, because that is the
+     * slowest startup step.
+     */
     @SuppressWarnings("ReturnValueIgnored") // The supplier is called only to initialize the disk early.
     static void warmUp(ProcessContext context) {
         Thread.ofPlatform()
@@ -137,9 +141,10 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a component. If another filer owns the metadata in the same database, waits and takes over once it stops.
+     * Starts a component. If another filer owns the metadata in the same database, waits on standby and takes over once
+     * that filer stops.
      *
-     * @return false if a stop was requested first
+     * @return false if a stop was requested before the component started
      */
     private boolean start(Component component) throws StartException {
         if (cluster.members().isEmpty()) announce();
@@ -196,9 +201,7 @@ final class ServerProcess implements AutoCloseable {
         }
     }
 
-    /**
-     * Logs the startup banner. Called only after the settings are validated, so that an error is the only line logged.
-     */
+    /** Logs the startup banner. Called only after validation, so that an invalid setting produces just one log line. */
     private void announce() throws StartException {
         LOG.info("weed {}: {}, Java {}, {} cores", command.name(), KelpVersion.full(), Runtime.version(), cores());
         configuration.logUnprotectedPorts(whiteList);
@@ -232,8 +235,8 @@ final class ServerProcess implements AutoCloseable {
     public void close() {
         reload.close();
         while (!companions.isEmpty()) close(companions.pop());
-        // A volume server keeps serving for a few seconds after leaving the cluster. The master steps down before that,
-        // in case the process is killed in the meantime.
+        // A volume server keeps serving for a few seconds after leaving the cluster. Have the master step down first,
+        // in case the process is killed during that delay.
         if (served) cluster.leave();
         cluster.close();
         Runtimes shared = awaitRuntimes();

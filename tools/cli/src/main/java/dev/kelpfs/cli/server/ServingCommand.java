@@ -11,7 +11,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A command that runs servers until a stop is requested. It defines the servers, and {@link ServerProcess} runs them.
+ * A command that runs servers until a stop is requested. The command defines the servers, and {@link ServerProcess}
+ * runs them.
  */
 interface ServingCommand extends Command {
     /** Returns the configuration files to load in addition to {@code security.toml}. */

@@ -104,13 +104,13 @@ final class SftpSettings {
         return context.files().read(file).orElseThrow(() -> new IOException(file + " does not exist"));
     }
 
-    /** Uses the filer in this process, which must start first. */
+    /** Creates an SFTP server that uses the in-process filer, which must be started first. */
     static Component component(SftpConfig config) {
         return new Component(KIND, ROLE, context -> SftpServer.start(config, context.files(), context.environment()));
     }
 
     /**
-     * Creates a server for filers in other processes.
+     * Creates an SFTP server that connects to remote filers.
      *
      * @param filers the filer addresses
      */

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A filer whose metadata store may be owned by another filer. Until it can take over, its ports forward to the owner,
- * and {@link ServerProcess} keeps retrying its startup.
+ * Starts a filer whose metadata store may be owned by another filer. While on standby, its ports forward connections to
+ * the active filer, and {@link ServerProcess} keeps retrying the startup.
  */
 final class StandbyFiler implements ServerFactory {
     private static final Logger LOG = LoggerFactory.getLogger(StandbyFiler.class);

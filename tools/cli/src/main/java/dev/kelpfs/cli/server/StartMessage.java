@@ -25,11 +25,11 @@ final class StartMessage {
     }
 
     /**
-     * Wraps the components so that the last one prints the message.
+     * Wraps the components so that the message is printed once the last component has started.
      *
      * @param isS3Secure whether the S3 port, which has separate TLS settings, uses TLS
-     * @param dataLocation where data is stored; empty if there is none
-     * @param link the one-time console login link; empty if there is none
+     * @param dataLocation where data is stored; empty if the process stores no data
+     * @param link the one-time console login link; empty if there is no console
      */
     static List<Component> after(
             List<Component> components,

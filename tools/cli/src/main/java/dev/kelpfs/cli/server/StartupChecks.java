@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pre-start checks. Logs flags and keys that are set but have no effect yet, and fails startup if one of them is a
- * security setting.
+ * Startup checks. Warns about flags and keys that are set but unsupported, and fails startup if an unsupported setting
+ * affects security.
  */
 final class StartupChecks {
     private static final Logger LOG = LoggerFactory.getLogger(StartupChecks.class);
@@ -26,9 +26,7 @@ final class StartupChecks {
         List<String> notices = new ArrayList<>(configuration.warnings());
         for (UnsupportedSetting setting : UnsupportedSetting.in(configuration, ConfigurationKeys.ALL, roles)) {
             if (setting.protects()) {
-                throw new StartException(setting.key() + " is set by " + setting.origin()
-                        + ", but this release does not support it, and starting anyway would leave unprotected what"
-                        + " it is meant to protect; remove it to start without that protection");
+                throw new StartException(setting.key() + " is set by " + setting.origin() + ", but this release does not support this security setting;" + " remove it to start without that protection");
             }
             notices.add(setting.key() + ", set by " + setting.origin() + ", has no effect in this release");
         }
@@ -40,7 +38,7 @@ final class StartupChecks {
         List<String> notices = new ArrayList<>(FlagWarnings.of(invocation.global()));
         notices.addAll(FlagWarnings.of(invocation.flags()));
         notices.addAll(ofConfiguration(configuration, roles));
-        // Avoid a method reference, which would make the log line name the library as its source.
+        // Not a method reference: the log line would be attributed to a JDK class instead of this one.
         for (String notice : notices) LOG.warn(notice);
     }
 }

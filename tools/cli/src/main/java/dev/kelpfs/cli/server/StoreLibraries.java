@@ -22,8 +22,8 @@ import java.util.Map;
 
 /**
  * Loads database-backed stores and their drivers. Bundled drivers are
- * {@linkplain DriverLibraries packaged separately from the application}; third-party ones are in the {@code plugins}
- * directory next to {@code filer.toml}.
+ * {@linkplain DriverLibraries packaged separately from the application}; third-party drivers are loaded from the
+ * {@code plugins} directory next to {@code filer.toml}.
  */
 final class StoreLibraries {
     private static final String PLUGINS = "plugins";

@@ -6,7 +6,7 @@ import dev.kelpfs.flags.FlagType;
 import java.util.List;
 
 /**
- * Flags of {@code server} for unsupported services, accepted so that SeaweedFS command lines still parse. Each row
+ * Flags of {@code weed server} for unsupported services, accepted so that SeaweedFS command lines still parse. Each row
  * holds a name, type and default. Source: docs/protocol/command-line.md, weed server.
  */
 final class UnsupportedServiceFlags {
@@ -24,7 +24,7 @@ final class UnsupportedServiceFlags {
 
     static final List<Flag> ALL = ROWS.lines().map(UnsupportedServiceFlags::row).toList();
 
-    /** Gateway flags, which {@code filer} also accepts. */
+    /** Flags for unsupported gateways, which {@code weed filer} also accepts. */
     static final List<Flag> FILER_FLAGS =
             ALL.stream().filter(flag -> !flag.name().startsWith("mq.")).toList();
 

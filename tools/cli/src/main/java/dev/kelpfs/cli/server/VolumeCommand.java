@@ -129,7 +129,7 @@ public final class VolumeCommand implements ServingCommand {
     static Optional<Path> indexDirectory(VolumeSettings settings, ScopedFlags flags, DirectoryFlags directories)
             throws StartException {
         Optional<String> notice = settings.indexNotice();
-        // Not a method reference: the log line would be attributed to the library class.
+        // Not a method reference: the log line would be attributed to a JDK class instead of this one.
         if (notice.isPresent()) LoggerFactory.getLogger(VolumeCommand.class).warn(notice.get());
         String text = flags.text("dir.idx");
         return text.isEmpty() ? Optional.empty() : Optional.of(directories.prepare(flags.name("dir.idx"), text));

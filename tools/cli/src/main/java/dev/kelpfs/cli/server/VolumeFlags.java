@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Volume server flags. Source: docs/protocol/command-line.md, weed volume. */
 final class VolumeFlags {
-    /** Flags shared with {@code server}, where they take the prefix {@code volume.}. */
+    /** Flags shared with {@code weed server}, which prefixes them with {@code volume.}. */
     static final List<Flag> SHARED = List.of(
             Flag.integer("port", 8080, "HTTP port"),
             Flag.integer("port.grpc", 0, "gRPC port; 0 means the HTTP port plus 10000"),
@@ -15,7 +15,7 @@ final class VolumeFlags {
             Flag.text("max", "8", "maximum volumes per directory, e.g. 8,100; 0 derives the limit from free space"),
             Flag.text("disk", "", "disk type per directory, e.g. hdd,ssd"),
             Flag.text("tags", "", "tags per directory; separate directories with commas and tags with colons"),
-            Flag.text("minFreeSpacePercent", "1", "legacy form of the next flag, in percent"),
+            Flag.text("minFreeSpacePercent", "1", "legacy form of -minFreeSpace, in percent"),
             Flag.text(
                     "minFreeSpace",
                     "",
@@ -59,7 +59,10 @@ final class VolumeFlags {
             Flag.toggle("pprof", false, "enable HTTP profiling")
                     .ignored("HTTP profiling; use jcmd and Flight Recorder"));
 
-    /** Has the prefix {@code volume.} in both commands. */
+    /**
+     * Unlike the shared flags, this flag has the {@code volume.} prefix in both {@code weed volume} and
+     * {@code weed server}.
+     */
     static final Flag UNTRUSTED_ENDPOINTS =
             Flag.toggle("volume.allowUntrustedRemoteEndpoints", false, "allow remote storage endpoints on any network");
 

@@ -25,7 +25,7 @@ final class VolumeSettings {
     private static final int MAX_MIB = 1 << 30;
     private static final int MAX_SECONDS = 1 << 24;
 
-    /** SeaweedFS index types; all of them are backed by the same in-memory index. */
+    /** Index types that SeaweedFS accepts. Kelp uses the same in-memory index for all of them. */
     private static final List<String> INDEX_KINDS = List.of("memory", "leveldb", "leveldbMedium", "leveldbLarge");
 
     private final ScopedFlags flags;

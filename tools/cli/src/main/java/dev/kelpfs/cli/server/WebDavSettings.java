@@ -89,15 +89,15 @@ final class WebDavSettings {
         }
     }
 
-    /** Uses the filer in this process, which must start first. */
+    /** Creates a WebDAV server that uses the in-process filer, which must be started first. */
     static Component component(WebDavConfig config) {
         return new Component(KIND, ROLE, context -> WebDavServer.start(config, context.files(), context.environment()));
     }
 
     /**
-     * Creates the component for remote filers.
+     * Creates a WebDAV server that connects to remote filers.
      *
-     * @param filers addresses of filers in other processes
+     * @param filers the filer addresses
      */
     static Component component(WebDavConfig config, List<ServerAddress> filers) {
         return new Component(KIND, ROLE, context -> WebDavServer.start(config, filers, context.environment()));

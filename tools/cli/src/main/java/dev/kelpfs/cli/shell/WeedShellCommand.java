@@ -148,8 +148,8 @@ public final class WeedShellCommand implements Command {
     }
 
     /**
-     * Returns the filer given by the flag. The filer in shell.toml is used only if the masters also come from that
-     * file.
+     * Returns the filer from {@code -filer}. Falls back to the filer in shell.toml only if the masters also come from
+     * that file.
      */
     private static Optional<ServerAddress> filer(Invocation invocation, Configuration configuration)
             throws StartException {

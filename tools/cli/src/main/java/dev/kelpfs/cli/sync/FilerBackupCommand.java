@@ -48,7 +48,7 @@ public final class FilerBackupCommand implements Command {
             Flag.toggle(
                     "initialSnapshot",
                     false,
-                    "start over in an empty directory, even if the filer has a backup recorded for it"),
+                    "run a full backup into an empty directory, ignoring any saved checkpoint"),
             Flag.integer("retentionDays", 0, "remove dated directories older than this many days")
                     .rejected("cleanup of old dated directories"),
             Flag.toggle(

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
-/** Follower metrics, computed at scrape time. The offset metric keeps its SeaweedFS name. */
+/**
+ * Metrics for change followers such as {@code filer.sync}, computed at scrape time. The offset metric keeps its
+ * SeaweedFS name.
+ */
 public final class FollowerMetrics {
     private static final double NANOS_PER_SECOND = 1e9;
 

@@ -59,7 +59,7 @@ final class FollowerReports {
 
     private void exchange(Follower follower, boolean isReportDue) {
         FollowerStatus status = follower.status();
-        // Single-filer commands use a directory on that filer as the source.
+        // For commands with a single filer, the source is a directory path, so take the address from -filer.
         String source = status.source().startsWith("/") ? invocation.flags().text("filer") : status.source();
         try {
             FilerClient filer = filers.get(source);
@@ -70,7 +70,7 @@ final class FollowerReports {
             boolean isChanged = applyDesiredState(follower, filer, name(status));
             if (isReportDue || isChanged) report(follower.status(), filer);
         } catch (IOException unreachable) {
-            // The follower is waiting for this filer too, and reports that itself.
+            // The follower cannot reach this filer either, and already reports the outage.
         } catch (IllegalArgumentException noFiler) {
             // The changes come from a queue, so there is no filer to report to.
         }
@@ -84,10 +84,11 @@ final class FollowerReports {
     private boolean applyDesiredState(Follower follower, FilerClient filer, String report) throws IOException {
         DesiredState desired = DesiredState.find(filer, report);
         DesiredState before = known.put(report, desired);
-        // The follower reads the state at startup, which may race with an update.
+        // Always reconcile the paused state: the follower's own read at startup may have raced with an update.
         if (follower.status().isPaused() != desired.isPaused()) follower.setPaused(desired.isPaused());
         if (desired.equals(before == null ? DesiredState.DEFAULT : before)) return false;
-        // After startup all failed paths are retried anyway, and a previously skipped path may have changed since.
+        // Ignore retry and skip requests on the first poll: a restart retries all failed paths anyway, and a skipped
+        // path may have changed since.
         if (before != null && desired.retried().isAfter(before.retried())) follower.retryFailed();
         if (before != null) desired.skippedSince(before).forEach(follower::skip);
         return true;

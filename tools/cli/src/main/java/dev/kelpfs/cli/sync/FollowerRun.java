@@ -50,9 +50,10 @@ final class FollowerRun {
     }
 
     /**
-     * Blocks until the process is signaled to stop, then returns false if anything is missing on the target.
+     * Blocks until the process is signaled to stop.
      *
      * @param followers the followers in this process
+     * @return false if any path is missing or stale on the target
      * @throws IOException if the metrics port cannot be opened
      */
     static boolean untilStopped(Invocation invocation, ToolRun tool, List<? extends Follower> followers)
@@ -83,7 +84,7 @@ final class FollowerRun {
         }
     }
 
-    /** Returns whether the target is complete. Prints any failed paths as the command's final output. */
+    /** Returns whether all paths were replicated. Prints any failed paths as the command's final output. */
     private static boolean isComplete(ToolRun tool, List<FollowerStatus> all) {
         List<FollowerStatus> incomplete =
                 all.stream().filter(each -> each.failed() > 0).toList();
@@ -121,7 +122,8 @@ final class FollowerRun {
     }
 
     /**
-     * Shows the progress of the initial copy, which may take days. After that, a follower is always nearly caught up.
+     * Shows the progress of the initial copy, which may take days. Afterwards, followers lag too little to need a
+     * progress display.
      */
     private static void showInitialCopy(Invocation invocation, Supplier<List<FollowerStatus>> status) {
         List<FollowerStatus> now = status.get();

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Implements the {@code -repair} option of {@code weed filer.sync.verify}. */
 final class VerificationRepair {
-    /** Bounds memory use; any further differences require another run. */
+    /** Maximum number of paths repaired per run, to bound memory use. */
     static final int MAX_PATHS = 100_000;
 
     private static final Limits LIMITS = new Limits(32, 32, 0);

@@ -19,8 +19,8 @@ public final class ClusterAccess {
     /**
      * Loads the client TLS settings.
      *
-     * @param onWarning receives warnings about the file
-     * @throws ConfigurationException if a certificate is unusable; the message identifies it
+     * @param onWarning receives warnings about {@code security.toml}
+     * @throws ConfigurationException if a certificate is unusable; the message names the certificate
      */
     public static ClientTls tls(Invocation invocation, Consumer<String> onWarning) throws ConfigurationException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("security"));

@@ -12,9 +12,9 @@ public final class EscapingSymlinks {
     private EscapingSymlinks() {}
 
     /**
-     * Checks that {@code file} is not a symlink out of {@code directory}.
+     * Checks that {@code file} is not a symlink that points outside {@code directory}.
      *
-     * @throws IOException if it is; the message explains what to do
+     * @throws IOException if the check fails; the message explains how to include the file
      */
     public static void reject(Path file, Path directory) throws IOException {
         if (!Files.isSymbolicLink(file) || file.toRealPath().startsWith(directory.toRealPath())) return;

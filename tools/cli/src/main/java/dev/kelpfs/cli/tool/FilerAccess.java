@@ -16,7 +16,7 @@ import java.util.List;
 
 /** Creates clients for the filers given by flags. */
 public final class FilerAccess {
-    /** Kept short because these tools report the wait and do their own retries. */
+    /** The filer client's retry timeout. Kept short because the tools report outages and retry on their own. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
     /** Timeout for a filer's first response; later requests may take longer. */
     private static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(10);
@@ -63,8 +63,8 @@ public final class FilerAccess {
     }
 
     /**
-     * Returns the access mode selected by the {@code filerProxy} flag, which is prefixed with the side in commands that
-     * have two.
+     * Returns the data access mode selected by {@code -filerProxy}, or by {@code -a.filerProxy} or
+     * {@code -b.filerProxy} in commands with two filers.
      */
     private static DataAccess access(FlagValues flags, String flag) {
         return flags.changed().stream()
@@ -77,7 +77,7 @@ public final class FilerAccess {
     /**
      * Connects with the given options.
      *
-     * @param options client options; the TLS settings and retry timeout are set here
+     * @param options client options; this method overrides their TLS settings and retry timeout
      */
     public static FilerClient connect(Invocation invocation, ToolRun tool, FilerClientOptions options)
             throws IOException {

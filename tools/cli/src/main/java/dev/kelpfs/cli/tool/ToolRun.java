@@ -19,7 +19,7 @@ public final class ToolRun {
         this.name = name;
     }
 
-    /** The body of a tool. Returns false if it did not complete and has already reported why. */
+    /** The body of a tool. Returns false if the tool failed and has already printed the error. */
     @FunctionalInterface
     public interface Work {
         boolean run() throws IOException, InvalidArgumentsException;

@@ -34,13 +34,17 @@ public final class AdminLock implements AutoCloseable {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
     /**
-     * Minimum lease time that must remain before a cluster change, so that the request can complete. An older lease may
-     * also come from a deposed leader, and a new leader knows nothing of existing locks.
+     * Minimum remaining lease time required to start a cluster change, so that the request can complete in time. It
+     * also limits the risk of relying on a lease from a deposed leader, since a new leader does not know about existing
+     * locks.
      */
     private static final Duration MIN_REMAINING = Duration.ofSeconds(6);
-    /** How long a command waits for a late renewal. */
+    /** Maximum time a command waits for an overdue lease renewal. */
     private static final Duration RENEWAL_TIMEOUT = Duration.ofSeconds(30);
-    /** With a Kelp master, the upper half of the token stays the same until another client acquires the lock. */
+    /**
+     * Shift that extracts the upper 32 bits of the lock token. A Kelp master keeps these bits unchanged until another
+     * client acquires the lock.
+     */
     private static final int HOLD_SHIFT = 32;
 
     private final MasterRpc masters;
@@ -48,7 +52,7 @@ public final class AdminLock implements AutoCloseable {
     private final Ticker ticker;
     private final Sleeper pause;
 
-    /** Serializes renewals. With two in flight, the later response could carry the older lease. */
+    /** Serializes renewals. If two ran concurrently, the response that arrived last could carry the older lease. */
     private final ReentrantLock renewal = new ReentrantLock();
 
     @GuardedBy("this")
@@ -62,14 +66,14 @@ public final class AdminLock implements AutoCloseable {
 
     @GuardedBy("this")
     private String message = "";
-    /** Why the last renewal failed; empty if it succeeded. */
+    /** Error message of the last renewal; empty if it succeeded. */
     @GuardedBy("this")
     private String problem = "";
 
     /**
      * A lease granted by the master.
      *
-     * @param requestedNanos when the request was sent; the ten seconds are conservatively counted from then
+     * @param requestedNanos when the request was sent; to be safe, the lease duration is measured from this time
      */
     private record Lease(long token, long sinceEpochNanos, long requestedNanos) {
         boolean isValid(long nowNanos) {
@@ -110,10 +114,10 @@ public final class AdminLock implements AutoCloseable {
     }
 
     /**
-     * Confirms, before a cluster change, that the lock is held and will remain so for a few more seconds. Waits for a
-     * late renewal.
+     * Confirms, before a cluster change, that the lock is held and will remain so for a few more seconds. If a renewal
+     * is overdue, waits for it.
      *
-     * @return false if the lock is not held, or another client may have held it
+     * @return false if the lock is not held, or another client may have held it in the meantime
      */
     public boolean confirm() {
         long startNanos = ticker.nanos();
@@ -218,7 +222,7 @@ public final class AdminLock implements AutoCloseable {
      * Renews the lease unless another thread is already doing so.
      *
      * @param before the lease to renew
-     * @param timeout how long to wait for that thread
+     * @param timeout how long to wait for a concurrent renewal to finish
      * @return false if no master responded
      */
     private boolean renew(Lease before, Duration timeout) throws InterruptedException {
@@ -247,14 +251,14 @@ public final class AdminLock implements AutoCloseable {
 
     private void replace(Lease before, Lease renewed) throws ServerCallException {
         synchronized (this) {
-            // Otherwise the lock was released in the meantime.
+            // A different lease means that the lock was released during the renewal.
             if (lease != before) return;
             if (before.isValid(ticker.nanos()) || renewed.continues(before)) {
                 lease = renewed;
                 return;
             }
         }
-        // Another shell may have changed the cluster in the meantime.
+        // The lease lapsed, so another shell may have held the lock and changed the cluster.
         lose(before);
         releaseLease(renewed);
     }
@@ -288,7 +292,10 @@ public final class AdminLock implements AutoCloseable {
         masters.callLeaderOnce("unlock", CALL_TIMEOUT, stub -> stub.releaseAdminToken(request));
     }
 
-    /** Stops renewals and waits for one in flight, whose new lease would otherwise replace the one being released. */
+    /**
+     * Stops the renewal thread and waits for any in-flight renewal, which would otherwise supersede the lease being
+     * released.
+     */
     private void stopRenewing() {
         Thread stopping;
         synchronized (this) {

@@ -34,10 +34,10 @@ public final class CurrentFiler implements AutoCloseable {
     private @Nullable ServerAddress address;
 
     /**
-     * Creates the holder.
+     * Creates an instance.
      *
      * @param given the filer to use; if empty, one is discovered through the masters
-     * @param group the filer group to discover in
+     * @param group the filer group to search during discovery
      * @param filers sends the initial request that checks whether the filer is reachable
      */
     public CurrentFiler(
@@ -73,10 +73,10 @@ public final class CurrentFiler implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster's connected filers that have a separate metadata store: those in other groups, and those in
-     * this group whose metadata may be behind or ahead of this filer's.
+     * Returns the connected filers that do not share this filer's metadata store: filers in other groups, and filers in
+     * this group whose store may be behind or ahead.
      *
-     * @param remembered the result of {@link MasterRpc#filers}; if it is empty, the masters are queried for the
+     * @param knownStores the result of {@link MasterRpc#filers}; if it is empty, the masters are queried for the
      *     connected filers
      */
     public List<ServerAddress> others(List<KnownNames> remembered) throws ServerCallException {
@@ -86,8 +86,8 @@ public final class CurrentFiler implements AutoCloseable {
                 MasterRpc.SHORT,
                 stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
         if (!remembered.isEmpty()) {
-            // SeaweedFS filers do not report their store. They replicate from each other within a group, and no Kelp
-            // filer necessarily has their metadata.
+            // SeaweedFS filers do not report a store id. They replicate metadata among themselves within a group, but a
+            // Kelp filer may not have their metadata.
             boolean isKelp =
                     remembered.stream().anyMatch(names -> names.getFiler().getStore() == own.getSignature());
             return remembered.stream()
@@ -118,7 +118,10 @@ public final class CurrentFiler implements AutoCloseable {
                 .toList();
     }
 
-    /** Fails fast on an unresponsive filer. The client would wait a minute, since some requests are slow. */
+    /**
+     * Fails fast if the filer is unresponsive. The filer client would wait a full minute, because its timeout must
+     * allow for slow requests.
+     */
     private void requireResponsive(ServerAddress filer) throws ServerCallException {
         try {
             filers.send(

@@ -35,7 +35,10 @@ public final class MasterRpc {
     public static final Duration LONG = Duration.ofHours(12);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
-    /** Timeout for repair changes; the master waits for a canceled repair to stop. */
+    /**
+     * Timeout for changing the repair settings, which includes the time that the master waits for a canceled repair to
+     * stop.
+     */
     private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(30);
 
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(500);
@@ -46,7 +49,7 @@ public final class MasterRpc {
     private final Sleeper sleeper;
     private final Duration timeout;
 
-    /** Written by any thread; a stale value costs one extra attempt. */
+    /** Cached leader address. Any thread may update it; a stale value only costs one extra attempt. */
     private volatile @Nullable ServerAddress leader;
 
     /**
@@ -130,8 +133,8 @@ public final class MasterRpc {
     }
 
     /**
-     * Returns the health report of one master; the leader's is the most complete. Empty for a SeaweedFS master, which
-     * has none.
+     * Returns a master's health report, or empty for a SeaweedFS master, which does not provide one. The leader's
+     * report is the most complete.
      */
     public Optional<ClusterHealth> health(ServerAddress master) throws ServerCallException {
         try {
@@ -145,8 +148,8 @@ public final class MasterRpc {
     }
 
     /**
-     * Returns the metadata stores that filers have served, including those that no filer serves now. SeaweedFS masters
-     * do not track them.
+     * Returns all filer metadata stores known to the leader, including those whose filers are offline. SeaweedFS
+     * masters do not track stores.
      */
     public List<KnownNames> filers() throws ServerCallException {
         return health(leader()).map(ClusterHealth::getFilersList).orElse(List.of());
@@ -155,8 +158,8 @@ public final class MasterRpc {
     /**
      * Tells the leader that a filer's metadata store is permanently gone.
      *
-     * @param filer HTTP address as {@code host:port}, or the hex signature of its store
-     * @throws ServerCallException if it is not removed; the message gives the reason
+     * @param filer the filer's HTTP address as {@code host:port}, or the hex signature of its store
+     * @throws ServerCallException if the leader does not remove the store; the message gives the reason
      */
     public void forgetFiler(String filer) throws ServerCallException {
         forget(ForgetServerRequest.newBuilder()
@@ -169,8 +172,8 @@ public final class MasterRpc {
      * Tells the leader to remove a decommissioned volume server.
      *
      * @param server HTTP address as {@code host:port}
-     * @return the number of volumes that it was known to hold
-     * @throws ServerCallException if it is not removed; the message gives the reason
+     * @return the number of volumes that the server was known to hold
+     * @throws ServerCallException if the leader does not remove the server; the message gives the reason
      */
     public int forget(String server, boolean force) throws ServerCallException {
         return forget(ForgetServerRequest.newBuilder()
@@ -233,7 +236,8 @@ public final class MasterRpc {
     /**
      * Looks up the leader.
      *
-     * @throws ServerCallException if a master denies access, since the others enforce the same rules
+     * @throws ServerCallException if a master denies access; the other masters are not tried, since they enforce the
+     *     same rules
      */
     private Optional<ServerAddress> find() throws ServerCallException {
         ServerAddress before = leader;
@@ -243,7 +247,8 @@ public final class MasterRpc {
                 String advertised =
                         once(master, PROBE_TIMEOUT, MasterRpc::configuration).getLeader();
                 if (advertised.isEmpty()) continue;
-                // If the leader advertises a different host name than the configured one, use the configured one.
+                // With a single master, keep the configured address even if the master advertises a different host
+                // name.
                 ServerAddress found = ServerAddress.parse(advertised);
                 boolean only = known.size() == 1 && found.httpPort() == master.httpPort();
                 leader = only ? master : found;

@@ -8,7 +8,7 @@ public interface Sleeper {
     /** Blocks for the given duration. */
     void sleep(Duration time) throws InterruptedException;
 
-    /** Returns a sleeper that really sleeps. */
+    /** Returns a sleeper backed by {@code Thread.sleep}. */
     static Sleeper sleeping() {
         return time -> Thread.sleep(time.toMillis());
     }

@@ -109,7 +109,7 @@ public final class ClusterCheckCommand implements ShellCommand {
         }
     }
 
-    /** Prints what each configured master is waiting for when there is no leader. */
+    /** Prints the problems reported by each configured master. Used when there is no leader. */
     private static void printWithoutLeader(CommandRun run, boolean json, ServerCallException failed) {
         MasterRpc masters = run.session().masters();
         List<String> problems = Health.fetch(masters, masters.known()).problems();

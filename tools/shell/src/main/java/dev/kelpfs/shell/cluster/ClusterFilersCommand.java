@@ -25,20 +25,20 @@ public final class ClusterFilersCommand implements ShellCommand {
             CommandRun.FORMAT));
     private static final int MAX_DIFFERENCES = 100;
     private static final long MILLIS_PER_SECOND = 1000;
-    /** A filer that is in sync reports so every second. */
+    /** Maximum lag at which a filer still counts as in sync. An up-to-date filer reports its position every second. */
     private static final long MAX_LAG_MILLIS = 3 * MILLIS_PER_SECOND;
 
     /**
-     * Replication status with respect to one peer.
+     * Status of replication from one peer filer.
      *
-     * @param behindMillis replication lag; -1 if it has never caught up
+     * @param behindMillis replication lag; -1 until the initial sync is complete
      */
     record PeerStatus(String filer, long behindMillis, long applied, String problem) {}
 
     /**
      * Replication status of one filer.
      *
-     * @param error why it did not respond; empty if it did
+     * @param error why the status request failed; empty on success
      */
     record Filer(String address, List<PeerStatus> follows, String error) {}
 
@@ -119,12 +119,13 @@ public final class ClusterFilersCommand implements ShellCommand {
                 run.out().println(filer.address() + " evicted filer " + evicted);
                 isKnown = true;
             } catch (ServerCallException rejected) {
-                // A filer that joined later never knew it, and an earlier attempt may have reached only some filers.
+                // Ignore NOT_FOUND: this filer may have joined after the evicted one left, or an earlier attempt
+                // already evicted it here.
                 if (rejected.code() != Status.Code.NOT_FOUND) throw rejected;
             }
         }
         try {
-            // The masters track it too, to protect its data.
+            // Also remove the filer from the masters, which track it to protect its data from deletion.
             run.session().masters().forgetFiler(evicted);
             isKnown = true;
         } catch (ServerCallException unknown) {

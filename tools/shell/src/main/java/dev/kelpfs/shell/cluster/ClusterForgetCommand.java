@@ -12,8 +12,8 @@ import java.util.List;
 public final class ClusterForgetCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "volume server to remove, as host:port shown by cluster.ps"),
-            Flag.text("filer", "", "filer to remove instead, as host:port shown by cluster.ps"),
-            Flag.toggle("force", false, "remove it even if it responds or holds the only replica of a volume"),
+            Flag.text("filer", "", "filer to remove, as host:port shown by cluster.ps"),
+            Flag.toggle("force", false, "remove the server even if it responds or holds the only replica of a volume"),
             Flag.toggle("missing", false, "remove only the server's missing volumes; the server may be online")));
 
     @Override

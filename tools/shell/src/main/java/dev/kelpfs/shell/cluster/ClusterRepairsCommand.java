@@ -36,12 +36,11 @@ public final class ClusterRepairsCommand implements ShellCommand {
             CommandRun.FORMAT));
 
     /**
-     * The state of the automatic repairs.
+     * The state of automatic repairs.
      *
      * @param pausedSince when an administrator paused all repairs; empty if they are not paused
-     * @param bytesPerSecond rate limit per copy; 0 to use the masters' flag
-     * @param waiting number of pending repairs, of which only the first are listed; {@code waitingBytes} is their total
-     *     size
+     * @param bytesPerSecond rate limit per replica copy; 0 if the masters' {@code -repairMBps} applies
+     * @param waiting total number of pending repairs, including unlisted ones; {@code waitingBytes} is their total size
      * @param held why repairs are on hold, per repair type
      * @param stuck problems that require an administrator
      */

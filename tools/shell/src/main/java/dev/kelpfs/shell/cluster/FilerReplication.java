@@ -50,10 +50,10 @@ final class FilerReplication {
     }
 
     /**
-     * A directory that differs between two filers.
+     * A directory whose contents differ between two filers.
      *
-     * @param entries entry count on the first filer, as {@code otherEntries} is on the second; -1 if the directory is
-     *     missing
+     * @param entries entry count on the first filer; -1 if the directory is missing there
+     * @param otherEntries entry count on the second filer; -1 if the directory is missing there
      */
     record Difference(String directory, long entries, long otherEntries) {}
 
@@ -103,7 +103,7 @@ final class FilerReplication {
         return key;
     }
 
-    /** The stream of digests from one filer. */
+    /** A stream of directory digests from one filer. */
     private final class Digests {
         private final ServerAddress filer;
         private final Context.CancellableContext call = Context.current().withCancellation();

@@ -19,14 +19,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Cluster health as reported by the masters. SeaweedFS masters report nothing.
+ * Cluster health as reported by the masters; empty for SeaweedFS masters.
  *
- * @param down volume servers that are down, to the extent that the leader lists them
- * @param filers offline filers whose metadata no other filer has in full
+ * @param down volume servers that are down; the leader may truncate this list
+ * @param filers offline filers whose metadata is not fully replicated to another filer
  * @param problems problem descriptions, each with its remedy
  * @param repairs the leader's automatic repairs
- * @param instructions the repair settings made by administrators
- * @param versions versions of the masters that reported one, keyed by HTTP address
+ * @param instructions the repair settings chosen by administrators
+ * @param versions the masters' versions, keyed by HTTP address
  */
 public record Health(
         List<DownServer> down,
@@ -35,7 +35,9 @@ public record Health(
         List<AutomaticRepair> repairs,
         RepairInstructions instructions,
         Map<String, String> versions) {
-    /** A lag of a few entries is normal under load; an idle master never falls this far behind. */
+    /**
+     * Raft log lag, in entries, at which a master is reported as lagging. A lag of a few entries is normal under load.
+     */
     private static final long LAG_THRESHOLD_ENTRIES = 1000;
 
     private static final double MILLIS_PER_SECOND = 1e3;
@@ -43,7 +45,7 @@ public record Health(
     /**
      * A volume server that is down.
      *
-     * @param since when the leader at the time lost the connection, by its clock
+     * @param since disconnect time, as recorded by the leader
      */
     public record DownServer(String server, String dataCenter, String rack, String since, int volumes) {
         private static DownServer of(dev.kelpfs.wire.kelp.DownServer server) {
@@ -132,7 +134,7 @@ public record Health(
                         + " -keepFiles=false -node -volumeId)"));
         known.getIncompleteList().forEach(server -> problems.add(describe(server)));
         List<OfflineFiler> filers = OfflineFiler.of(known.getFilersList());
-        // Right after a leader change, filers are merely reconnecting.
+        // Skip filers with no disconnect time: right after a leader change, they are just reconnecting.
         filers.stream()
                 .filter(filer -> !filer.since().isEmpty())
                 .forEach(filer ->

@@ -20,9 +20,9 @@ public final class Members {
     private Members() {}
 
     /**
-     * A process that keeps a stream open to the master.
+     * A cluster member that keeps a stream open to the master.
      *
-     * @param createdAt when it joined, as text; empty if not reported
+     * @param createdAt formatted time at which the member joined; empty if not reported
      */
     public record Member(String address, String version, String createdAt, String dataCenter, String rack) {
         static Member of(ClusterNode node) {
@@ -64,7 +64,10 @@ public final class Members {
         return List.copyOf(found);
     }
 
-    /** Returns all masters as listed by the leader or, failing that, the configured masters and the leader. */
+    /**
+     * Returns all masters as listed by the leader. If the leader lists no others, falls back to the configured masters
+     * plus the leader.
+     */
     public static List<ServerAddress> masters(MasterRpc masters) throws ServerCallException {
         ServerAddress leader = masters.leader();
         List<ServerAddress> found = new ArrayList<>(List.of(leader));
@@ -73,7 +76,7 @@ public final class Members {
                             "listing masters",
                             MasterRpc.SHORT,
                             stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
-                    // The id contains the HTTP port; the address has only the gRPC port.
+                    // Use the Raft server id, which contains the HTTP port; the Raft address has only the gRPC port.
                     .getClusterServersList()
                     .forEach(server -> add(found, server.getId()));
         } catch (ServerCallException failed) {
@@ -84,8 +87,8 @@ public final class Members {
     }
 
     /**
-     * Like {@link #masters}, but includes the configured masters, since one that is waiting to join is not a member
-     * yet.
+     * Like {@link #masters}, but always includes the configured masters, which may still be waiting to join the
+     * cluster.
      */
     static List<ServerAddress> withGivenMasters(MasterRpc masters) throws ServerCallException {
         List<ServerAddress> found = new ArrayList<>(masters(masters));
@@ -96,13 +99,14 @@ public final class Members {
     private static void add(List<ServerAddress> found, String text) {
         try {
             ServerAddress address = ServerAddress.parse(text);
-            // A master can have several host names. If either address is loopback, equal ports mean the same master.
+            // A master can have several host names, so treat addresses with the same port as equal if either is a
+            // loopback address.
             boolean known = found.stream()
                     .anyMatch(other -> other.isSameServer(address)
                             || (other.httpPort() == address.httpPort() && (isLocal(other) || isLocal(address))));
             if (!known) found.add(address);
         } catch (IllegalArgumentException unreadable) {
-            // An address that cannot be parsed cannot be called either.
+            // Skip malformed addresses; there is no way to connect to them.
         }
     }
 

@@ -10,14 +10,14 @@ import java.util.stream.Collectors;
 /**
  * A disconnected filer whose files still have data in the cluster.
  *
- * @param filer its HTTP address as {@code host:port}
- * @param group its filer group; may be empty
- * @param isReplaced whether a filer with different metadata now runs at this address, because the store was changed or
- *     its disk is not mounted
- * @param since when the leader at the time lost the connection, by its clock; empty if no leader observed it
+ * @param filer the filer's HTTP address as {@code host:port}
+ * @param group the filer group; may be empty
+ * @param isReplaced whether a filer with a different metadata store now runs at this address, because the store was
+ *     changed or its disk is not mounted
+ * @param since disconnect time, as recorded by the leader; empty if unknown
  */
 public record OfflineFiler(String filer, String group, boolean isReplaced, String since) {
-    /** Returns the filers in the list whose metadata store is no longer served. */
+    /** Returns the offline filers, meaning those whose metadata store is not served by any connected filer. */
     public static List<OfflineFiler> of(List<KnownNames> known) {
         Set<String> connected = known.stream()
                 .filter(KnownNames::getServed)

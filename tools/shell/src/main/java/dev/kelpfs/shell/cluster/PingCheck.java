@@ -19,7 +19,10 @@ record PingCheck(
         String error) {
     private static final double NANOS_PER_MILLI = 1e6;
 
-    /** The timestamps of a response in nanoseconds since the epoch, each from the clock of the server that set it. */
+    /**
+     * The timestamps in a ping response, in nanoseconds since the epoch. The start and stop times come from the
+     * source's clock, and the remote time from the target's.
+     */
     record Times(long startNanos, long remoteNanos, long stopNanos) {}
 
     static PingCheck ok(ServerKind fromKind, String from, ServerKind toKind, String to, Times times) {

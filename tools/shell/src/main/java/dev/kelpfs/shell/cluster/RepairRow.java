@@ -6,15 +6,16 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * One volume repair by the leader, for text and JSON output.
+ * One of the leader's volume repairs, for text and JSON output.
  *
  * @param state {@code running}, {@code waiting}, {@code postponed}, {@code done}, {@code failed} or {@code cancelled}
- * @param first whether an administrator has prioritized it
+ * @param first whether an administrator has prioritized the repair
  * @param text the problem and the action being taken, or its outcome
- * @param from source of the copy, with {@code to} as its target; empty if there is no copy or more than one
+ * @param from source server of the copy, with {@code to} as the target; empty unless the repair involves exactly one
+ *     copy
  * @param bytes total bytes to copy, of which {@code copied} are done; 0 if unknown
- * @param bytesPerSecond average rate since the start; 0 if unknown, as is {@code secondsLeft}
- * @param time when it finished, or until when it is postponed; otherwise empty
+ * @param bytesPerSecond average rate since the start; this and {@code secondsLeft} are 0 if unknown
+ * @param time the completion time, or the time until which the repair is postponed; otherwise empty
  */
 public record RepairRow(
         String state,

@@ -15,7 +15,7 @@ import java.util.List;
  * @param process process id, shared by all servers in one process
  * @param command the subcommand, e.g. {@code server}; empty if the server is embedded in another application
  * @param flags sorted by name, with secrets redacted
- * @param error why the flags are unavailable; empty if they are available
+ * @param error why the flags could not be fetched; empty on success
  */
 public record ServerFlags(
         String server, String process, String command, String version, List<ProcessFlags.Value> flags, String error) {

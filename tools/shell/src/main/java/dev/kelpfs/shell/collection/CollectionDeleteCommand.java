@@ -26,7 +26,7 @@ public final class CollectionDeleteCommand implements ShellCommand {
 
     private static final String UNNAMED = "_default_";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
-    /** Number of polls; covers two heartbeats from every server. */
+    /** Maximum number of polls for the deletion to be confirmed; long enough for two heartbeats from every server. */
     private static final int MAX_POLLS = 25;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
@@ -77,7 +77,7 @@ public final class CollectionDeleteCommand implements ShellCommand {
             throw new CommandException(
                     "collection " + name + " not found; run collection.list to see the available collections");
         }
-        // If both flags are set, the legacy one wins, as scripts that set both expect.
+        // If both -force and -apply are set, the legacy -force wins, for compatibility with existing scripts.
         boolean legacy = run.flags().isGiven("force");
         if (legacy) run.err().println("-force is a legacy alias for -apply");
         boolean apply = run.flags().isOn(legacy ? "force" : "apply");

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Computes per-collection totals. Each volume counts once: every replica contributes its size divided by the replica
- * count. Has no side effects. Source: docs/protocol/shell.md, Collection commands.
+ * Computes per-collection totals. So that each volume counts once, every replica contributes its size divided by the
+ * replica count. Has no side effects. Source: docs/protocol/shell.md, Collection commands.
  */
 public final class CollectionTotals {
     private static final int DATA_SHARDS = 10;
@@ -26,7 +26,7 @@ public final class CollectionTotals {
         }
     }
 
-    /** Accumulates fractional sums. */
+    /** Running totals for one collection, kept as doubles because each replica contributes a fraction. */
     private static final class Sum {
         final Set<Long> ids = new HashSet<>();
         double size;

@@ -7,7 +7,7 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * One invocation of a command.
+ * A single invocation of a command.
  *
  * @param arguments the positional arguments after the flags
  * @param out stream for the result
@@ -38,9 +38,9 @@ public record CommandRun(
     }
 
     /**
-     * Starts a progress display, which prints JSON to a file or pipe with {@code -o=json}.
+     * Starts a progress display. With {@code -o=json}, progress written to a file or pipe is formatted as JSON.
      *
-     * @param unit what is counted, e.g. "files"; empty to count only bytes
+     * @param unit the unit being counted, e.g. "files"; empty to count only bytes
      */
     public Progress progress(String label, String unit) {
         return session.progress().start(label, unit, isMachineReadable());
@@ -65,7 +65,9 @@ public record CommandRun(
         return text;
     }
 
-    /** Throws unless the lock is held; for commands that change the cluster only with certain flags. */
+    /**
+     * Throws unless the admin lock is held. Used by commands that modify the cluster only when certain flags are set.
+     */
     public void requireLock() throws CommandException {
         if (holdsLock()) return;
         throw new CommandException(
@@ -78,8 +80,8 @@ public record CommandRun(
     }
 
     /**
-     * Returns whether the lock is still held, waiting for a late renewal. Multi-step commands check this between steps,
-     * because once the lock is lost another administrator may change the cluster.
+     * Returns whether the admin lock is still held, waiting for an overdue renewal if necessary. Multi-step commands
+     * check this between steps, because once the lock is lost another administrator may change the cluster.
      */
     public boolean holdsLock() {
         return session.lock().confirm();

@@ -38,7 +38,7 @@ final class ResultJson {
 
     private static @Nullable Object read(Record result, RecordComponent part) {
         try {
-            // Most of these records are private.
+            // Most result records are private, so their accessors must be made accessible.
             part.getAccessor().setAccessible(true);
             return part.getAccessor().invoke(result);
         } catch (IllegalAccessException | InvocationTargetException bug) {

@@ -19,11 +19,11 @@ import java.util.random.RandomGenerator;
  *
  * @param filerGroup filer group name, for commands that list filers
  * @param filer the filer that file system commands operate on
- * @param pause used by commands to wait
+ * @param pause the sleeper that commands use to wait
  * @param progress displays the progress of long-running commands
- * @param random cryptographically strong and thread-safe
+ * @param random a cryptographically strong, thread-safe random generator
  * @param notifications loads the queues from {@code notification.toml}
- * @param user the operator's name and host, as shown to others
+ * @param user the operator's name and host, as shown to other administrators
  */
 public record ShellSession(
         MasterRpc masters,

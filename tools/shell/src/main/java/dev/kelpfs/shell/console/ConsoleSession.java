@@ -14,8 +14,8 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A console login session. The filer stores each one as a file under {@link #DIRECTORY}, so that all consoles share it;
- * deleting the file ends the session. The file contains nothing that grants access.
+ * A console login session. The filer stores each session as a file under {@link #DIRECTORY}, so that all consoles share
+ * it; deleting the file ends the session. The file alone is not enough to gain access.
  *
  * @param id the file name, derived from hashes of the user and the browser's cookie
  * @param user display name
@@ -33,7 +33,10 @@ public record ConsoleSession(
         Instant ends,
         Origin origin,
         Credentials credentials) {
-    /** Not under {@code /etc/iam}, where any change makes gateways reload everything. */
+    /**
+     * Directory for session files. Kept outside {@code /etc/iam}, where any change triggers a full reload on the
+     * gateways.
+     */
     public static final EntryPath DIRECTORY = EntryPath.parse("/etc/s3/console-sessions");
 
     public static final Duration MAX_LIFETIME = Duration.ofHours(12);
@@ -42,7 +45,7 @@ public record ConsoleSession(
     private static final JsonMapper JSON = new JsonMapper();
 
     /**
-     * The client of a session.
+     * The client that a session belongs to.
      *
      * @param browser a name such as {@code Firefox on Linux}
      */
@@ -52,8 +55,8 @@ public record ConsoleSession(
      * The credentials that the console uses on the user's behalf.
      *
      * @param accessKey the access key id, without its secret
-     * @param token STS session token, useless without the servers' key; empty for a user's long-term key
-     * @param proof derived from the browser's cookie and the key's secret
+     * @param token STS session token, which is unusable without the servers' key; empty for a user's long-term key
+     * @param proof a verifier derived from the browser's cookie and the secret key
      * @param renewal the identity provider's refresh token, encrypted with the cookie; empty if the login cannot be
      *     renewed
      * @param validUntil when the login must be renewed with the provider

@@ -34,7 +34,7 @@ public final class EcBalanceCommand implements ShellCommand {
             Flag.text("diskType", "", "disk type for shards"),
             CommandRun.FORMAT));
 
-    /** The planned steps for one volume, one sentence each. */
+    /** The balancing plan for one volume, with each step described in a sentence. */
     private record Row(long volume, List<String> steps) {}
 
     @Override

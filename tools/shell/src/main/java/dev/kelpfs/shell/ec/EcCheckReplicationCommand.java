@@ -44,7 +44,7 @@ public final class EcCheckReplicationCommand implements ShellCommand {
     }
 
     /**
-     * One volume in the output.
+     * An output row for one volume.
      *
      * @param shards the servers holding each shard
      */

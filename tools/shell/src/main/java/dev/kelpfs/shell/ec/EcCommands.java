@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
-/** Shared code of the erasure coding commands. */
+/** Helpers shared by the erasure coding commands. */
 final class EcCommands {
     /** Default number of volumes to process in parallel. */
     static final int PARALLEL = 10;
@@ -57,10 +57,10 @@ final class EcCommands {
     }
 
     /**
-     * Validates {@code -diskType}. Servers choose the disk for a shard themselves, so a type can be requested only if
-     * all disks are of that type.
+     * Validates {@code -diskType}. Servers choose the disk for a shard themselves, so a disk type can be honored only
+     * if all disks in the cluster are of that type.
      *
-     * @throws CommandException if {@code -diskType} requests anything else
+     * @throws CommandException if the requested type cannot be honored
      */
     static void requireDiskType(CommandRun run) throws CommandException, ServerCallException {
         String requested = run.flags().text("diskType");
@@ -89,7 +89,10 @@ final class EcCommands {
         }
     }
 
-    /** Returns whether the command should apply its changes; if so, fails unless the shell holds the lock. */
+    /**
+     * Returns whether the command should apply its changes rather than do a dry run. Applying changes requires the
+     * admin lock.
+     */
     static boolean applies(CommandRun run) throws CommandException {
         boolean applies = run.flags().isOn("apply") || run.flags().isOn("force");
         if (applies) run.requireLock();
@@ -140,7 +143,7 @@ final class EcCommands {
         return volume -> volume.collection().text().equals(name);
     }
 
-    /** Returns a filter for collection names that contain a match of the regular expression. */
+    /** Returns a filter that accepts collection names in which the regular expression finds a match. */
     static Predicate<String> collections(String expression) throws CommandException {
         if (expression.isEmpty() || expression.equals("_default")) return String::isEmpty;
         try {
@@ -151,8 +154,8 @@ final class EcCommands {
     }
 
     /**
-     * Returns a filter for the volumes listed in a flag, or for all volumes if it is empty. Listed volumes must be
-     * erasure-coded.
+     * Returns a filter for the volumes listed in a flag, or for all volumes if the flag is empty. Listed volumes must
+     * be erasure-coded.
      */
     static Predicate<VolumeShards> selected(String flag, CommandRun run, EcCluster cluster) throws CommandException {
         Set<VolumeId> ids = new HashSet<>();

@@ -30,7 +30,7 @@ public final class EcDecodeCommand implements ShellCommand {
             CommandRun.FORMAT));
 
     /**
-     * A volume that would be decoded.
+     * Dry-run output for a volume that would be decoded.
      *
      * @param shards the servers that hold its shards
      */
@@ -96,7 +96,7 @@ public final class EcDecodeCommand implements ShellCommand {
     }
 
     private static List<VolumeId> selected(CommandRun run, EcContext context) throws CommandException {
-        // Require the flag, so that a whole cluster cannot be decoded by accident.
+        // Require -collection, so that a whole cluster cannot be decoded by accident.
         Predicate<String> collections = EcCommands.collections(run.required("collection"));
         EcCluster cluster = EcCommands.require(context.master()::cluster);
         List<VolumeId> ids = cluster.ecVolumes().values().stream()

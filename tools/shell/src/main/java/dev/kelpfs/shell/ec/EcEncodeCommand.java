@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 /** The {@code ec.encode} command. */
 public final class EcEncodeCommand implements ShellCommand {
     private static final String SEQUENTIAL =
-            "volumes are encoded one at a time, because each one loads its server's disk";
+            "volumes are encoded one at a time, because encoding is disk-intensive";
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "id of the volume to encode"),
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to encode"),
@@ -77,7 +77,7 @@ public final class EcEncodeCommand implements ShellCommand {
         return FLAGS;
     }
 
-    /** One planned encoding in the output. */
+    /** An output row describing one planned encoding. */
     private record Row(
             long volume,
             String ratio,
@@ -118,7 +118,8 @@ public final class EcEncodeCommand implements ShellCommand {
                 .toList();
         if (apply) {
             if (!run.flags().isOn("force")) rejectFragile(plans);
-            // One at a time: each encoding loads its server's disk and competes for the same free space.
+            // Encode sequentially: encoding is disk-intensive, and concurrent runs would compete for the same free
+            // space.
             List<VolumeId> volumes =
                     ids.stream().map(id -> new VolumeId((int) (long) id)).toList();
             EcCommands.eachVolume(
@@ -168,7 +169,7 @@ public final class EcEncodeCommand implements ShellCommand {
             throw new CommandException("-collection, -fullPercent or -quietFor: " + invalid.getMessage());
         }
         long limitBytes = ClusterTopology.response(run.session().masters()).getVolumeSizeLimitMb() << 20;
-        // Use the master's clock, because volume timestamps come from the servers.
+        // Use the master's clock rather than the shell's, because volume timestamps are set on the server side.
         long nanos = run.session()
                 .masters()
                 .callLeader("ping", MasterRpc.SHORT, stub -> stub.ping(PingRequest.getDefaultInstance()))

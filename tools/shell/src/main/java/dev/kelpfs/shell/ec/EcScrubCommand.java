@@ -85,7 +85,7 @@ public final class EcScrubCommand implements ShellCommand {
                     .filter(server -> nodes.equals(List.of("")) || nodes.contains(server.http()))
                     .sorted(Comparator.comparing(ServerAddress::toString))
                     .toList();
-            // In full mode, any one holder can check all files, since it reads the other shards from its peers.
+            // In full mode, a single shard holder can verify all files, since it reads the other shards from its peers.
             for (ServerAddress holder :
                     mode == VolumeScrubMode.FULL ? holders.subList(0, Math.min(1, holders.size())) : holders) {
                 parts.computeIfAbsent(holder.toString(), _ -> new Part(holder, new ArrayList<>()))

@@ -9,8 +9,8 @@ import java.time.Instant;
 import java.util.zip.CRC32C;
 
 /**
- * A cluster event or a user's change. The filer stores each one as a file under {@link #DIRECTORY}, which is excluded
- * from replication and backups.
+ * A cluster event or an audited user action. The filer stores each event as a file under {@link #DIRECTORY}, which is
+ * excluded from replication and backups.
  *
  * @param who the user; empty for system events
  * @param from the user's address
@@ -37,7 +37,10 @@ public record Event(Instant time, String who, String from, String what, String r
                 .put("result", result));
     }
 
-    /** Returns the event's file. The same event reported by two processes gets the same name, so it is stored once. */
+    /**
+     * Returns the file entry that stores this event. The name is derived from the content, so an event reported by two
+     * processes is stored only once.
+     */
     public Entry file() {
         ByteString text = ByteString.copyFromUtf8(json());
         CRC32C sum = new CRC32C();
@@ -55,8 +58,8 @@ public record Event(Instant time, String who, String from, String what, String r
     }
 
     /**
-     * Returns the name prefix of events at the given time. It decreases over time, so that listings return the newest
-     * event first.
+     * Returns the file name prefix for events at the given time. Prefixes sort in reverse chronological order, so
+     * listings return the newest event first.
      */
     public static String nameAt(Instant time) {
         return String.format("%016x", Long.MAX_VALUE - time.toEpochMilli());

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Checks that every server holding a chunk's volume has the chunk. Scoped to one command. Thread-safe. */
+/** Verifies that a chunk exists on every replica of its volume. Use one instance per command. Thread-safe. */
 public final class ChunkCheck {
     private final ShellSession session;
     private final Map<VolumeId, List<ServerAddress>> holders = new ConcurrentHashMap<>();
@@ -29,8 +29,9 @@ public final class ChunkCheck {
     }
 
     /**
-     * Returns the problem with a chunk, or empty if every server holding its volume has it.
+     * Checks a chunk on every replica of its volume.
      *
+     * @return a description of the problem, or empty if all replicas have the chunk
      * @throws ServerCallException if the masters are unreachable
      */
     public Optional<String> problem(FileChunk chunk) throws ServerCallException {

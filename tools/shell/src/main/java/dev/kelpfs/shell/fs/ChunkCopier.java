@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Copies one file's chunks to other volumes, including manifests and the chunks that they list. No entry references the
- * copies yet. Not thread-safe.
+ * Copies one file's chunks to other volumes, including manifests and the chunks that they list. Does not update the
+ * file's entry. Not thread-safe.
  */
 final class ChunkCopier {
     private static final int MAX_DEPTH = 8;
@@ -20,14 +20,14 @@ final class ChunkCopier {
     private final FileData data;
     private final String path;
     private final Function<FileChunk, Optional<VolumeId>> target;
-    /** Every chunk stored so far. */
+    /** The new chunks written so far. */
     private final List<FileChunk> stored = new ArrayList<>();
 
     /**
      * Creates a copier.
      *
-     * @param target returns the volume that a chunk moves to, or empty if it stays. A manifest's size is the size of
-     *     its chunk list
+     * @param target returns a chunk's destination volume, or empty to leave the chunk in place. For a manifest, the
+     *     size passed in is that of its serialized chunk list
      */
     ChunkCopier(FileData data, String path, Function<FileChunk, Optional<VolumeId>> target) {
         this.data = data;
@@ -65,7 +65,8 @@ final class ChunkCopier {
         Optional<VolumeId> volume =
                 target.apply(manifest.toBuilder().setSize(bytes).build());
         if (now.equals(listed)) return copy(manifest, volume);
-        // A rewritten manifest follows its data even if it could stay, because its own volume may be read-only.
+        // If the manifest has no destination, store the rewritten one with the moved data, because its own volume may
+        // be read-only.
         VolumeId destination = volume.isPresent()
                 ? volume.get()
                 : ChunkIds.of(stored.getLast()).orElseThrow().volume();

@@ -11,7 +11,7 @@ final class ChunkSpread {
     private ChunkSpread() {}
 
     /**
-     * Distributes chunks evenly, to within one, while moving as few as possible.
+     * Distributes chunks so that per-server counts differ by at most one, while moving as few chunks as possible.
      *
      * @param owners the current server of each chunk; some may not be in {@code servers}
      * @return the new server of each chunk
@@ -19,7 +19,7 @@ final class ChunkSpread {
     static List<String> even(List<String> owners, List<String> servers) {
         Map<String, Integer> count = new HashMap<>();
         owners.forEach(owner -> count.merge(owner, 1, Integer::sum));
-        // The fullest servers keep the remainder.
+        // If the chunks do not divide evenly, the servers that already have the most keep one extra.
         List<String> fullestFirst = servers.stream()
                 .sorted(Comparator.comparingInt((String server) -> -count.getOrDefault(server, 0))
                         .thenComparing(server -> server))

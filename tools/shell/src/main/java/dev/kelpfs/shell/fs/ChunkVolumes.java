@@ -28,7 +28,7 @@ final class ChunkVolumes {
      * Creates a remapper.
      *
      * @param volumes maps old volume ids to new ones
-     * @param stores whether to store new manifests; if false, the result only shows whether anything would change
+     * @param writeManifests whether to store rewritten manifests; false for a dry run
      */
     ChunkVolumes(FileData data, String path, Map<Integer, Integer> volumes, boolean stores) {
         this.data = data;

@@ -11,14 +11,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Anonymizes entries so that they can be shared with third parties for debugging. File names are replaced, and data
- * stored in entries by users or gateways is removed. Sizes, times, chunks, extensions and directory names are kept.
- * Equal names stay equal, and distinct names stay distinct.
+ * Anonymizes entries so that they can be shared with third parties for debugging. File names are replaced with keyed
+ * hashes, and data stored in entries by users or gateways is removed. Sizes, times, chunks, extensions and directory
+ * names are kept. Identical names map to the same replacement, and distinct names stay distinct.
  */
 final class EntryAnonymizer {
     private static final String ALGORITHM = "HmacSHA256";
     private static final int LETTERS_AND_DIGITS = 36;
-    /** Shorter names could collide. */
+    /** Minimum length of an anonymized name, to avoid collisions. */
     private static final int MIN_CHARACTERS = 12;
 
     private static final int KEY_BYTES = 32;

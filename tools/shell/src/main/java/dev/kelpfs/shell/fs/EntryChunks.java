@@ -19,11 +19,11 @@ final class EntryChunks {
     private EntryChunks() {}
 
     /**
-     * Copies chunks to other volumes, then updates the entry to point at the copies. The filer then deletes the old
-     * data.
+     * Copies chunks to other volumes, then updates the entry to point at the copies, after which the filer deletes the
+     * old data.
      *
-     * @param target returns the volume that a chunk moves to, or empty if it stays. Called once per chunk, including
-     *     manifests and the chunks that they list
+     * @param target returns a chunk's destination volume, or empty to leave the chunk in place. Called once per chunk,
+     *     including manifests and the chunks that they list
      * @return the number of chunks moved; empty if the file's data was modified concurrently, in which case nothing is
      *     changed
      */
@@ -63,7 +63,8 @@ final class EntryChunks {
                     .build());
             return true;
         } catch (FilerException rejected) {
-            // After a lost response or a metadata store error, the entry may already reference the new chunks.
+            // Discard the new chunks only if the update definitely failed: after a lost response or a store error, the
+            // entry may reference them.
             if (rejected.changedNothing()) filer.data().discard(stored);
             if (rejected.reason() == FilerException.Reason.PRECONDITION_FAILED) return false;
             throw rejected;

@@ -19,8 +19,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 
 /**
- * Loads the entries from a metadata file. Files are created concurrently, and directories one at a time so that each
- * exists before its contents. Single-use.
+ * Loads the entries from a metadata dump file. Files are created concurrently; directories are created sequentially, so
+ * that each directory exists before its contents. Single-use.
  */
 final class EntryLoader {
     private static final int MAX_SHOWN = 10;
@@ -58,9 +58,9 @@ final class EntryLoader {
     }
 
     /**
-     * Loads a metadata file.
+     * Loads a metadata dump file.
      *
-     * @param prefix load only entries whose directory starts with this
+     * @param prefix load only entries whose directory starts with this prefix
      * @throws CommandException if some entries were rejected; the rest are still created
      * @throws IOException if the file cannot be read or the filer is unreachable
      */
@@ -135,8 +135,8 @@ final class EntryLoader {
     /**
      * Creates or overwrites an entry.
      *
-     * @return false if the file was modified after it was saved: its old data is already deleted, and overwriting would
-     *     delete its new data
+     * @return false if the file is newer than the saved entry and was skipped: the saved data is already deleted, and
+     *     overwriting would delete the new data too
      */
     private boolean createOrReplace(String directory, Entry entry) throws FilerException {
         CreateEntryRequest.Builder request =

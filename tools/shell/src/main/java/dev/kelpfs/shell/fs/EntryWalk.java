@@ -57,7 +57,7 @@ public final class EntryWalk {
         }
     }
 
-    /** Visits all entries under a directory breadth-first; each directory comes before its entries. */
+    /** Visits all entries under a directory breadth-first; each directory is visited before its children. */
     public void below(String directory, Visitor visitor) throws IOException {
         Deque<String> queue = new ArrayDeque<>(List.of(directory));
         while (!queue.isEmpty()) {

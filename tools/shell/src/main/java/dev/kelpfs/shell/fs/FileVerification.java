@@ -33,19 +33,19 @@ public final class FileVerification {
     }
 
     /**
-     * The result for one file.
+     * The verification result for one file.
      *
-     * @param chunks its number of chunks
-     * @param problem the problem found; empty if there is none
+     * @param chunks the file's chunk count
+     * @param problem the problem found; empty if the file is intact
      */
     public record Result(String path, long chunks, String problem) {}
 
-    /** Receives results. */
+    /** Receives verification results. */
     @FunctionalInterface
     public interface Reporter {
         void report(Result result) throws IOException;
 
-        /** Returns a reporter that also counts chunks toward the progress. */
+        /** Wraps this reporter to add each result's chunk count to the progress display. */
         default Reporter countedBy(Progress progress) {
             return result -> {
                 report(result);
@@ -60,7 +60,7 @@ public final class FileVerification {
         }
     }
 
-    /** Passes entries to a visitor. */
+    /** A source of entries to verify. */
     @FunctionalInterface
     interface Source {
         void visit(EntryWalk.Visitor visitor) throws IOException;
@@ -76,7 +76,10 @@ public final class FileVerification {
         check(visitor -> new EntryWalk(filer).below(directory, visitor), filter, reporter);
     }
 
-    /** Checks files from any source. A file modified since the source read it is not reported as a problem. */
+    /**
+     * Verifies the files from the given source. Problems are ignored for files that were modified after the source read
+     * them.
+     */
     void check(Source files, Predicate<Entry> filter, Reporter reporter) throws IOException, ServerCallException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Task> batch = new ArrayList<>();
@@ -117,7 +120,7 @@ public final class FileVerification {
         return new Result(file.path(), all.size(), problem.orElse(""));
     }
 
-    /** Returns the problem with a file's data, or empty if there is none. */
+    /** Checks a file's chunks and returns a description of the first problem, or empty if all chunks are present. */
     Optional<String> problem(Entry file) throws ServerCallException {
         return problem(file, new ArrayList<>());
     }

@@ -35,7 +35,7 @@ public final class FsCatCommand implements ShellCommand {
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
             Entry entry = Paths.entry(run, path);
-            // A file keeps its data even after entries are created under it.
+            // A file that was turned into a directory by creating entries under it still has its data.
             boolean hasData = entry.getChunksCount() > 0 || !entry.getContent().isEmpty();
             if (entry.getIsDirectory() && !hasData) throw new CommandException(path + " is a directory");
             if (EntryContent.isEncryptedByGateway(entry)) {

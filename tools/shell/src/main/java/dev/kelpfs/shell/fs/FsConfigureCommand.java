@@ -98,7 +98,10 @@ public final class FsConfigureCommand implements ShellCommand {
                 rules, prefix, isDeleting ? Optional.empty() : Optional.of(changed(run, rules, prefix)));
     }
 
-    /** Warns if the replication cannot be satisfied. The rule is saved anyway, since servers may be added later. */
+    /**
+     * Warns if the cluster cannot satisfy the replication setting. The rule is saved anyway, since servers may be added
+     * later.
+     */
     private static void warnOfPlacement(CommandRun run, String replication) throws ServerCallException {
         if (replication.isEmpty()) return;
         ClusterView cluster =

@@ -163,7 +163,10 @@ public final class FsDistributeChunksCommand implements ShellCommand {
                 .toList();
     }
 
-    /** Returns the server that a volume is attributed to; with several replicas, the volume id picks one. */
+    /**
+     * Returns the server that a volume counts toward. For a replicated volume, one replica is chosen deterministically
+     * by volume id.
+     */
     private static String owner(ReplicatedVolume volume) {
         List<String> servers =
                 volume.servers().stream().map(StorageServer::id).sorted().toList();

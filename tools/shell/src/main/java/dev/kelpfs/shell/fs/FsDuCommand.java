@@ -72,7 +72,7 @@ public final class FsDuCommand implements ShellCommand {
         else run.out().println(usage);
     }
 
-    /** Total size of the entries in and under a path. */
+    /** Disk usage of a path, including everything under it. */
     record Usage(String path, long chunks, long bytes) {
         static Usage below(EntryWalk walk, String path) throws IOException {
             long[] sum = new long[2];

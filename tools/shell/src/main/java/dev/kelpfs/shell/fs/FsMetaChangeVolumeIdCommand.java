@@ -102,7 +102,10 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         void run() throws IOException;
     }
 
-    /** Runs a remapping and returns its failure, if any. An unreadable manifest affects only its own file. */
+    /**
+     * Runs a remapping and returns its error message, if any, so that an unreadable manifest skips only the affected
+     * file.
+     */
     private static Optional<String> problemOf(Renaming renaming) {
         try {
             renaming.run();
@@ -113,9 +116,9 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
     }
 
     /**
-     * Saves the entry with the new ids.
+     * Saves the entry with the remapped volume ids.
      *
-     * @return false if it was modified concurrently
+     * @return false if the entry was modified concurrently
      */
     private static boolean apply(FilerClient filer, String directory, Entry entry, Map<Integer, Integer> volumes)
             throws IOException {

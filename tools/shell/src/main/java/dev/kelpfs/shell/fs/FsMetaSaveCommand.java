@@ -32,7 +32,9 @@ public final class FsMetaSaveCommand implements ShellCommand {
                     "obfuscate",
                     false,
                     "obfuscate file names and omit contents, so the file can be shared for debugging")));
-    /** Where SeaweedFS filers keep their change log. It holds no user files, so it is not saved. */
+    /**
+     * Directory in which SeaweedFS filers keep their change log. Excluded from the dump because it holds no user files.
+     */
     private static final String SYSTEM_LOG = "/topics/.system/log";
 
     private static final DateTimeFormatter TIME =

@@ -49,8 +49,8 @@ public final class FsTreeCommand implements ShellCommand {
     }
 
     /**
-     * Draws the entries of one directory. The last entry has a different connector, so each is printed only after the
-     * next has been read.
+     * Prints the entries of one directory. Reads one entry ahead, because the last entry is drawn with a different
+     * connector.
      */
     private static void draw(EntryWalk walk, String directory, String indent, PrintStream out, Count count)
             throws IOException {

@@ -92,7 +92,10 @@ public final class FsVerifyCommand implements ShellCommand {
         if (count[1] > 0) throw new CommandException(count[1] + " files have missing data");
     }
 
-    /** Visits the current state of changed files. Skips superseded changes and deleted files. */
+    /**
+     * Visits the files that changed since the given time, in their current state. Skips superseded changes and deleted
+     * files.
+     */
     private static void changed(FilerClient filer, String path, long sinceSeconds, EntryWalk.Visitor visitor)
             throws IOException {
         String below = path.equals("/") ? path : path + "/";

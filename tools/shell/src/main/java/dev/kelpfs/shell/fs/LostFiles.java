@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Deletes the entries of files whose data is permanently lost, and no others. Not thread-safe. */
+/** Deletes a file's entry only after confirming that its data is permanently lost. Not thread-safe. */
 public final class LostFiles {
     private final FilerClient filer;
 
@@ -22,8 +22,8 @@ public final class LostFiles {
     /**
      * Deletes a file if some of its data no longer exists on any server.
      *
-     * @return false if all its data exists, or if the file does not exist
-     * @throws IOException if this cannot be determined because a server that should hold the data is unreachable;
+     * @return false if the file is intact or does not exist
+     * @throws IOException if a server that should hold the data is unreachable, so the loss cannot be confirmed;
      *     nothing is deleted in that case
      */
     public boolean delete(String path) throws IOException {
@@ -33,7 +33,7 @@ public final class LostFiles {
                 .setDirectory(Selection.parent(path))
                 .setName(Selection.name(path))
                 .setIsDeleteData(true)
-                // A newer file at this path has its own data.
+                // Do not delete the file if it was rewritten in the meantime.
                 .setIfNotModifiedAfter(file.get().getAttributes().getMtime())
                 .build());
     }

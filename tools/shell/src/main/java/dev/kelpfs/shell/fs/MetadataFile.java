@@ -23,14 +23,14 @@ import java.util.zip.GZIPOutputStream;
  * <p>Source: docs/protocol/shell.md, Filer commands.
  */
 public final class MetadataFile {
-    /** Larger than any entry that a filer accepts. */
+    /** Maximum record size; larger than any entry that a filer accepts. */
     private static final int MAX_BYTES = 256 << 20;
 
     private MetadataFile() {}
 
     /** Writes the records produced by a source. The file is readable only by its owner. */
     public static void write(Path file, Source source) throws IOException {
-        // Entries contain encryption keys.
+        // Make the file private, because entries contain encryption keys.
         OutputFile.write(file, true, plain -> {
             try (DataOutputStream out = new DataOutputStream(compressing(file, new BufferedOutputStream(plain)))) {
                 source.writeTo(entry -> {
@@ -60,7 +60,7 @@ public final class MetadataFile {
         read(file, Files.newInputStream(file), sink);
     }
 
-    /** Reads all records and reports how much of the file has been read. */
+    /** Reads all records, reporting progress in bytes read. */
     static void read(Path file, Progress progress, Sink sink) throws IOException {
         progress.withTotal(0, Files.size(file));
         read(file, progress.reading(Files.newInputStream(file)), sink);

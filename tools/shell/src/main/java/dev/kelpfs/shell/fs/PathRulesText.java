@@ -16,12 +16,12 @@ import java.util.Optional;
 public final class PathRulesText {
     static final String FILE = "/etc/seaweedfs/filer.conf";
     private static final int MODE = 0660;
-    /** Starting with this version, the file distinguishes "false" from "not set". */
+    /** Version of the rules file format. From this version on, "false" is distinguished from "not set". */
     private static final int VERSION = 1;
 
     private PathRulesText() {}
 
-    /** An update to the rule set, which may be retried against newer rules. */
+    /** An update to the rule set. It is reapplied if the rules were modified concurrently. */
     @FunctionalInterface
     public interface Change {
         /**
@@ -42,7 +42,8 @@ public final class PathRulesText {
     }
 
     /**
-     * Updates the latest rules, so that concurrent shells do not lose each other's changes.
+     * Applies a change with an atomic read-modify-write, so that concurrent shells do not overwrite each other's
+     * changes.
      *
      * @return the rules after the update
      */
@@ -75,7 +76,9 @@ public final class PathRulesText {
         return JsonFormat.printer().print(rules);
     }
 
-    /** Returns the rules with the rule for a prefix replaced or removed. */
+    /**
+     * Returns a copy of the rules in which the rule for the prefix is replaced, or removed if {@code changed} is empty.
+     */
     public static FilerConf with(FilerConf rules, String prefix, Optional<PathConf> changed) {
         FilerConf.Builder all = rules.toBuilder().clearLocations();
         rules.getLocationsList().stream()

@@ -47,8 +47,8 @@ final class Paths {
     }
 
     /**
-     * Returns the error for a missing entry. A versioned object has no entry at its path, although gateways and the
-     * filer serve its latest version.
+     * Returns the error for a missing entry. Versioned objects get a specific message: they have no entry at their
+     * path, although gateways and the filer serve their latest version there.
      */
     static CommandException missing(FilerClient filer, String path) throws IOException {
         boolean hasVersions = filer.find(path + VERSIONS).isPresent();

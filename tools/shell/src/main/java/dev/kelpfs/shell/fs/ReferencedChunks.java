@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
- * Tracks the chunks that a filer's files reference, so that no second entry is created for them; deleting either entry
+ * Tracks the chunks referenced by a filer's files, to prevent two entries from sharing a chunk: deleting either entry
  * would destroy the data of both. Uses about 19 bytes of off-heap memory per chunk. Thread-safe.
  */
 final class ReferencedChunks implements AutoCloseable {
@@ -22,10 +22,10 @@ final class ReferencedChunks implements AutoCloseable {
     private final ReferencedFiles chunks;
 
     /**
-     * Scans all entries, then replays the changes since the scan started if the filer reports them, so that
+     * Scans all entries, then replays the change log from the start of the scan (if the filer supports it), so that
      * concurrently moved entries are not missed.
      *
-     * @param progress counts the entries
+     * @param progress counts the scanned entries
      */
     ReferencedChunks(FilerClient filer, RandomGenerator random, Progress progress) throws IOException {
         this.filer = filer;
@@ -62,8 +62,8 @@ final class ReferencedChunks implements AutoCloseable {
     }
 
     /**
-     * Returns the top-level chunk ids. A very large file's manifest is itself a chunk, and is enough to identify the
-     * file.
+     * Returns the ids of an entry's top-level chunks. Manifests are not expanded, because a manifest's own chunk id is
+     * enough to identify the file.
      */
     private static Stream<FileId> ids(Entry entry) {
         return entry.getChunksList().stream().flatMap(chunk -> ChunkIds.of(chunk).stream());

@@ -13,7 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A plan for draining volumes into other volumes. Its only mutable state is the remaining free space. Not thread-safe.
+ * A plan for draining volumes into other volumes. Tracks the remaining free space in each target as chunks are moved.
+ * Not thread-safe.
  */
 final class VolumeMerge {
     private final Map<VolumeId, List<ReplicatedVolume>> targets = new HashMap<>();
@@ -48,7 +49,7 @@ final class VolumeMerge {
                 break;
             }
         }
-        // The space was only reserved for planning; it is claimed again chunk by chunk.
+        // Reset the planning reservations; space is reserved again for each chunk as it is moved.
         fullestFirst.forEach(volume -> merge.freeBytes.put(volume.id(), limitBytes - bytes(volume)));
         return merge;
     }
@@ -78,7 +79,7 @@ final class VolumeMerge {
         return target;
     }
 
-    /** Returns one line per drained volume. */
+    /** Describes the plan, with one line per drained volume. */
     List<String> describe() {
         List<String> lines = new ArrayList<>();
         targets.forEach((source, into) -> lines.add("volume " + source + " => "

@@ -145,7 +145,7 @@ public final class AccountCommands {
         List<String> buckets = buckets(run.session().filer().client(), id);
         if (!buckets.isEmpty())
             throw new CommandException("the account still has buckets: " + String.join(", ", buckets));
-        // A future account with the same ID would inherit them.
+        // Reject if topics remain: a future account with the same ID would inherit them.
         List<Entry> topics = run.session().filer().client().list("/etc/s3/topics", "", id + ":", 1);
         if (!topics.isEmpty())
             throw new CommandException("the account still has topics, including "

@@ -20,7 +20,7 @@ import java.util.Set;
 /** The {@code s3.configure} command. */
 public final class ConfigureCommand implements ShellCommand {
     private static final String ANONYMOUS = "anonymous";
-    /** The actions that gateways recognize; any other would grant nothing. */
+    /** The actions that gateways recognize. Other actions are rejected because they would grant nothing. */
     private static final Set<String> ACTIONS = Set.of(
             "Read",
             "Write",

@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads and writes the records under a filer's {@code /etc/iam}, one JSON file each. Gateways reload them when they
- * change.
+ * Reads and writes the IAM records under a filer's {@code /etc/iam}, stored as one JSON file per record. Gateways
+ * reload the records when they change.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
@@ -114,8 +114,8 @@ final class IdentityFiles {
     }
 
     /**
-     * Rejects a default-account user whose account ID belongs to a separate account, since gateways would reject it
-     * too.
+     * Rejects a user in the default account whose account ID is already used by a separate account. Gateways would
+     * reject such a user as well.
      */
     private void requireNoMember(String name, Identity user) throws CommandException, IOException {
         String account =
@@ -129,7 +129,7 @@ final class IdentityFiles {
     /**
      * Deletes a record.
      *
-     * @throws CommandException if it does not exist
+     * @throws CommandException if the record does not exist
      */
     void delete(String kind, String name) throws CommandException, IOException {
         boolean existed = filer.delete(DeleteEntryRequest.newBuilder()
@@ -141,7 +141,7 @@ final class IdentityFiles {
     }
 
     private static String checked(String name) throws CommandException {
-        // In a separate account, names are prefixed with the account ID.
+        // Names in non-default accounts are prefixed with the account ID; validate only the unprefixed name.
         String own = AccountName.of(name).name();
         if (own.equals(AccountName.ROOT) || (own.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !own.startsWith(".")))
             return name;

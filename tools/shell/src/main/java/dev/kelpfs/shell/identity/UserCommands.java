@@ -158,7 +158,7 @@ public final class UserCommands {
     /**
      * Rejects an access key that belongs to another user.
      *
-     * @param owner the user allowed to already have it
+     * @param owner the one user who may already have the key
      */
     static void requireNew(IdentityFiles files, String key, String owner) throws CommandException, IOException {
         for (String name : files.names(IdentityFiles.USERS)) {
@@ -204,9 +204,13 @@ public final class UserCommands {
         delete(files(run), run.required("name"));
     }
 
-    /** Deletes a user, along with everything that a future user with the same name would inherit. */
+    /**
+     * Deletes a user, along with its service accounts and group memberships, so that a future user with the same name
+     * does not inherit them.
+     */
     static void delete(IdentityFiles files, String name) throws CommandException, IOException {
-        // Service accounts would inherit the permissions of a future user with this name.
+        // Delete the user's service accounts, which would otherwise inherit the permissions of a future user with this
+        // name.
         for (String id : files.names(IdentityFiles.SERVICE_ACCOUNTS)) {
             ServiceAccount.Builder account = ServiceAccount.newBuilder();
             boolean belongsToUser = files.read(IdentityFiles.SERVICE_ACCOUNTS, id, account)

@@ -8,8 +8,8 @@ public final class ShellLine {
     private ShellLine() {}
 
     /**
-     * Splits a line into commands, skipping blank ones. A {@code ;} separates commands even inside quotes, as scripts
-     * expect.
+     * Splits a line into commands, skipping blank ones. For compatibility with existing scripts, a {@code ;} separates
+     * commands even inside quotes.
      */
     public static List<String> commands(String line) {
         List<String> commands = new ArrayList<>();

@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.time.Duration;
 
 /**
- * Tracks the progress of a task for {@link ProgressScreen}. On a terminal it appears after half a second and keeps
- * refreshing even without updates. Any thread may report progress; {@link #close} ends the display.
+ * Tracks the progress of a task for {@link ProgressScreen}. On a terminal, the progress line appears after half a
+ * second and keeps refreshing even without updates. Any thread may report progress; {@link #close} ends the display.
  */
 public final class Progress implements AutoCloseable {
     private static final Duration INITIAL_DELAY = Duration.ofMillis(500);
@@ -53,7 +53,7 @@ public final class Progress implements AutoCloseable {
                 .start();
     }
 
-    /** Sets the totals, which may become known only later; 0 means unknown. */
+    /** Sets the total item and byte counts; 0 means unknown. May be called after the task has started. */
     public synchronized Progress withTotal(long items, long byteCount) {
         total = items;
         totalBytes = byteCount;

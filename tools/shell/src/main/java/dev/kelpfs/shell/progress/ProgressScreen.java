@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The progress display of a process. On a terminal it uses a single line, updated in place and erased at the end; on a
- * file or pipe it appends lines. Thread-safe.
+ * The progress display of a process. On a terminal, it updates a single line in place and erases the line at the end;
+ * on a file or pipe, it appends a line per update. Thread-safe.
  */
 public final class ProgressScreen {
     private static final String CLEAR_LINE = "\r\u001b[K";
@@ -23,7 +23,7 @@ public final class ProgressScreen {
 
     private static final Duration TERMINAL_INTERVAL = Duration.ofMillis(200);
     private static final Duration LINE_INTERVAL = Duration.ofSeconds(10);
-    /** Update interval for JSON output, which an application relays to its user. */
+    /** Update interval for JSON output. Kept short because the consuming application shows the updates to its user. */
     private static final Duration JSON_INTERVAL = Duration.ofSeconds(1);
 
     private final PrintStream err;
@@ -31,7 +31,7 @@ public final class ProgressScreen {
     private final Ticker ticker;
     /** Number of tasks currently showing progress. */
     private volatile int open;
-    /** Computed lazily; null until then. */
+    /** Cached result of the terminal check; null until first needed. */
     @GuardedBy("this")
     private @Nullable Boolean isTerminal;
     /** True while the terminal shows a line that must be erased. */
@@ -41,8 +41,9 @@ public final class ProgressScreen {
     /**
      * Creates a display.
      *
-     * @param err receives the progress; other output to the same terminal must go through {@link #wrap}
-     * @param onTerminal whether {@code err} is a terminal; queried only for long-running tasks
+     * @param err the stream that progress is written to; other output to the same terminal must go through
+     *     {@link #wrap}
+     * @param onTerminal checks whether {@code err} is a terminal; called only for long-running tasks
      */
     public ProgressScreen(PrintStream err, BooleanSupplier onTerminal, Ticker ticker) {
         this.err = err;
@@ -51,17 +52,20 @@ public final class ProgressScreen {
     }
 
     /**
-     * Starts showing a task.
+     * Starts showing a task's progress.
      *
      * @param label task name at the start of the line
-     * @param unit what is counted, e.g. "files"; empty to count only bytes
-     * @param isJson whether lines written to a file or pipe are JSON
+     * @param unit the unit being counted, e.g. "files"; empty to count only bytes
+     * @param isJson whether to format progress as JSON when writing to a file or pipe
      */
     public Progress start(String label, String unit, boolean isJson) {
         return new Progress(this, label, unit, isJson);
     }
 
-    /** Wraps a stream to the same terminal so that the progress line is erased before other text is written. */
+    /**
+     * Wraps a stream that writes to the same terminal, so that the progress line is erased before other text is
+     * written.
+     */
     public OutputStream wrap(OutputStream stream) {
         return new FilterOutputStream(stream) {
             @Override
@@ -71,7 +75,8 @@ public final class ProgressScreen {
 
             @Override
             public void write(byte[] bytes, int from, int length) throws IOException {
-                // Servers never show progress; skip the lock so that their streams never block each other.
+                // Skip the lock when no progress is shown, which is always true for servers, so that their streams
+                // never block each other.
                 if (open == 0) out.write(bytes, from, length);
                 else eraseAndWrite(out, bytes, from, length);
             }

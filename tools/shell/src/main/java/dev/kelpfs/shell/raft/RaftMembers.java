@@ -12,9 +12,9 @@ import java.util.List;
 /** The Raft membership as reported by the leader. */
 record RaftMembers(List<Member> members) {
     /**
-     * One master.
+     * A master in the Raft cluster.
      *
-     * @param id the id that other commands use for it
+     * @param id the id to pass to the other {@code cluster.raft} commands
      */
     record Member(String id, String address, String suffrage, boolean leader) {}
 

@@ -1,7 +1,7 @@
 /**
- * The {@code cluster.raft.} commands, one per file, which list and change the master membership. The masters make the
- * decisions; a command only sends the request to the leader and prints the response. Source: docs/protocol/shell.md,
- * Cluster commands; docs/protocol/master.md, Membership.
+ * The {@code cluster.raft.*} commands, which list and change the master membership. The masters implement the logic;
+ * each command only sends a request to the leader and prints the response. Source: docs/protocol/shell.md, Cluster
+ * commands; docs/protocol/master.md, Membership.
  */
 @NullMarked
 package dev.kelpfs.shell.raft;

@@ -20,7 +20,7 @@ final class MetadataRule {
         /** The file was created or modified locally, so keep it. */
         KEEP,
         DELETE,
-        /** The key is not a valid path. */
+        /** The object is skipped because its key is not a valid path. */
         UNUSABLE
     }
 

@@ -36,15 +36,18 @@ final class MetadataSync {
     private final Location location;
     private final Map<Action, Integer> counts = new EnumMap<>(Action.class);
     private final Set<String> seen = new HashSet<>();
-    /** Caches the entries of the last directory looked up, since a directory's objects are listed together. */
+    /**
+     * The most recently listed directory. Its entries are cached, because the bucket listing returns a directory's
+     * objects consecutively.
+     */
     private String openDirectory = "";
 
     private Map<String, Entry> openEntries = Map.of();
 
     /**
-     * Creates a sync.
+     * Creates a metadata sync for one directory.
      *
-     * @param location the remote location; its key is the objects' key prefix
+     * @param location the remote location, whose {@code key} is the object key prefix
      */
     MetadataSync(FilerClient filer, RemoteStorage storage, String directory, Location location) {
         this.filer = filer;
@@ -56,8 +59,9 @@ final class MetadataSync {
     /**
      * Runs the sync.
      *
-     * @param deletes whether to delete files whose objects no longer exist; locally modified files are never deleted
-     * @param watcher called for each object
+     * @param deleteExtra whether to delete files whose remote objects no longer exist; locally modified files are never
+     *     deleted
+     * @param onObject called once per remote object
      */
     Map<Action, Integer> run(boolean deletes, Runnable watcher) throws IOException {
         storage.list(location.bucket(), location.key(), object -> {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A mount point or a directory under one, for the commands that operate on it.
+ * A mount point or one of its subdirectories, as the target of a command.
  *
- * @param location the remote location; its key is the objects' key prefix, with a trailing slash unless empty
+ * @param location the remote location, whose {@code key} is the object key prefix, with a trailing slash unless empty
  */
 record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String path, Location location) {
     private static final int PAGE_SIZE = 1000;
@@ -40,7 +40,7 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         run(run, List.of(path(run)), work);
     }
 
-    /** Runs a command on the directory given by {@code -dir}, or on all mounts if it is empty. */
+    /** Runs a command on the directory given by {@code -dir}, or on all mounts if the flag is empty. */
     static void runOnAll(CommandRun run, Work work) throws CommandException, ServerCallException {
         run.rejectArguments();
         if (!run.flags().text("dir").isEmpty()) {

@@ -61,7 +61,7 @@ public final class RemoteCacheCommand implements ShellCommand {
 
     private static void fetch(CommandRun run, MountedDirectory directory, FileFilter filter)
             throws IOException, CommandException {
-        // Listing twice is cheap compared to fetching content, and gives the totals for the time estimate.
+        // List once up front to get the totals for the ETA; listing is cheap compared to fetching content.
         long[] all = new long[2];
         directory.visit(missing(filter, (_, file) -> {
             all[0]++;

@@ -23,9 +23,9 @@ import java.util.Set;
 
 /** The {@code remote.configure} command. Source: docs/protocol/shell.md, Command overview. */
 public final class RemoteConfigureCommand implements ShellCommand {
-    /** Flag prefixes that differ from their field prefix in {@link RemoteConf}. */
+    /** Maps a flag prefix to its field prefix in {@link RemoteConf}, where the two differ. */
     private static final Map<String, String> PREFIXES = Map.of("b2", "backblaze");
-    /** Flags whose field has a different name. */
+    /** Maps flag names to {@link RemoteConf} field names, for flags that do not follow the naming convention. */
     private static final Map<String, String> FIELDS =
             Map.of("gcs.appCredentialsFile", "gcs_google_application_credentials", "gcs.projectId", "gcs_project_id");
 
@@ -138,14 +138,17 @@ public final class RemoteConfigureCommand implements ShellCommand {
                     target.getJavaType() == JavaType.BOOLEAN ? flags.isOn(flag.name()) : flags.text(flag.name()));
         }
         String credentials = storage.getGcsGoogleApplicationCredentials();
-        // Embed the file's contents, since filers need them and may run on other hosts.
+        // Store the contents of the credentials file rather than its path, since filers may run on other hosts.
         if (!credentials.isEmpty() && !credentials.strip().startsWith("{")) {
             storage.setGcsGoogleApplicationCredentials(PrivateFile.read(LocalPath.of(credentials)));
         }
         return checked(storage.build());
     }
 
-    /** Validates a configuration now rather than at mount time. No request is sent. */
+    /**
+     * Validates a configuration up front, so that errors surface before mount time. Does not contact the remote
+     * storage.
+     */
     private static RemoteConf checked(RemoteConf storage) throws CommandException, IOException {
         try {
             RemoteStorages.open(storage, EndpointPolicy.ANY).close();

@@ -57,7 +57,7 @@ final class RemoteDefinitions {
     /**
      * Opens a remote storage by name.
      *
-     * @throws CommandException if it is not configured
+     * @throws CommandException if no remote storage with that name is configured
      */
     RemoteStorage open(String name) throws IOException, CommandException {
         Optional<Entry> file = filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX);

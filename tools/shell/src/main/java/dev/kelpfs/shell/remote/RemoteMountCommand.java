@@ -24,7 +24,7 @@ import java.util.Optional;
 public final class RemoteMountCommand implements ShellCommand {
     /** File mode of a new directory. */
     private static final int DIRECTORY_MODE = 1 << 31 | 0771;
-    /** Limits on the search for a probe file, which verifies that the filer can read the remote storage. */
+    /** Limits on the search for a probe file, which is fetched to verify that the filer can read the remote storage. */
     private static final int PROBED_ENTRIES = 1000;
 
     private static final int PROBED_DEPTH = 10;
@@ -126,8 +126,8 @@ public final class RemoteMountCommand implements ShellCommand {
     }
 
     /**
-     * Verifies that the filer can fetch content. The shell listed the bucket itself, but the filer may lack network
-     * access or permission.
+     * Verifies that the filer can fetch content. The bucket was listed by the shell, so the filer itself may still lack
+     * network access or permission.
      */
     private static void requireReadable(FilerClient filer, String path) throws IOException, CommandException {
         Optional<String> probe = smallFile(filer, path);
@@ -141,7 +141,7 @@ public final class RemoteMountCommand implements ShellCommand {
         }
     }
 
-    /** Finds a file that is quick to fetch, checking only the first entries of a few directories. */
+    /** Finds a small file to use as a probe, checking only the first entries of a few directories. */
     private static Optional<String> smallFile(FilerClient filer, String path) throws IOException {
         String directory = path;
         for (int depth = 0; depth < PROBED_DEPTH; depth++) {
@@ -167,7 +167,7 @@ public final class RemoteMountCommand implements ShellCommand {
         if (filer.find(path).isPresent()) return;
         int slash = path.lastIndexOf('/');
         Instant now = run.session().clock().instant();
-        // Deletions before this time are not propagated to the remote storage.
+        // Record the exact creation time: deletions from before this time are not propagated to the remote storage.
         FuseAttributes.Builder attributes = FuseAttributes.newBuilder()
                 .setFileMode(DIRECTORY_MODE)
                 .setMtime(now.getEpochSecond())

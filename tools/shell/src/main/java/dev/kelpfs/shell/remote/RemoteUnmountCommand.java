@@ -124,7 +124,7 @@ public final class RemoteUnmountCommand implements ShellCommand {
 
     private static void delete(FilerClient filer, String directory, Entry entry) throws IOException {
         try {
-            // Keep a file that is modified concurrently.
+            // Delete conditionally, so that a concurrently modified file is kept.
             filer.delete(DeleteEntryRequest.newBuilder()
                     .setDirectory(directory)
                     .setName(entry.getName())

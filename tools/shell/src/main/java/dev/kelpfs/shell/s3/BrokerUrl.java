@@ -12,7 +12,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses broker URLs in the form that broker clients use, such as {@code amqps://user:password@host:port/virtual-host}.
+ * Parses standard message broker URLs, such as {@code amqps://user:password@host:port/virtual-host}.
  *
  * <p>Source: https://www.rabbitmq.com/docs/uri-spec, https://docs.nats.io/using-nats/developer/connecting.
  */
@@ -28,7 +28,7 @@ final class BrokerUrl {
      *
      * @param kind the target type
      * @param text one or more comma-separated URLs, which may differ only in the host
-     * @throws CommandException if it is invalid; the message omits the URL, which may contain a password
+     * @throws CommandException if a URL is invalid; the message omits the URL, which may contain a password
      */
     static Map<String, String> settings(String kind, String text) throws CommandException {
         List<String> schemes = SCHEMES.get(kind);
@@ -61,16 +61,17 @@ final class BrokerUrl {
                     && (hasPath || url.getRawPath().length() < 2);
             if (url.getHost() != null && schemes.contains(url.getScheme()) && isPlain) return url;
         } catch (URISyntaxException invalid) {
-            // Drop the exception: its message contains the whole URL, and the one below is sufficient.
+            // Swallow the exception, because its message contains the full URL with any password; a generic error is
+            // thrown below.
         }
         throw new CommandException("-url must have the form " + schemes.getFirst() + "://user:password@host:port"
                 + (hasPath ? "/virtual-host" : "") + "; use " + schemes.getLast() + ":// for TLS");
     }
 
     /**
-     * Parses the user info of a URL.
+     * Parses the user info part of a URL.
      *
-     * @param user null, a username and password, or a NATS token
+     * @param user either a username and password or a NATS token; null if the URL has no user info
      */
     private static Map<String, String> login(String kind, @Nullable String user) {
         Map<String, String> settings = new HashMap<>();

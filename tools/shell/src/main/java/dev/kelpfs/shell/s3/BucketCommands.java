@@ -86,7 +86,7 @@ public final class BucketCommands {
                 VersionsAudit.command());
     }
 
-    /** Returns the totals of each bucket's collection. */
+    /** Returns the usage totals of each bucket's collection, keyed by bucket name. */
     static Map<String, CollectionTotals.Total> sizes(CommandRun run) throws ServerCallException {
         Map<String, CollectionTotals.Total> sizes = new HashMap<>();
         String group = run.session().filerGroup().isEmpty() ? "" : run.session().filerGroup() + "_";

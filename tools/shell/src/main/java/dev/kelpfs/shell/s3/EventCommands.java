@@ -33,7 +33,7 @@ public final class EventCommands {
     private static final int PAGE_SIZE = 1000;
     private static final String RULES = "s3-bucket-notification-configuration-xml";
 
-    /** The settings of each target type, named as in {@code notification.toml}. */
+    /** The setting names supported by each target type; they match the keys in {@code notification.toml}. */
     private static final Map<String, List<String>> SETTINGS = Map.of(
             "webhook", List.of("endpoint", "bearer_token", "timeout_seconds"),
             "kafka",

@@ -152,7 +152,7 @@ public final class LimitCommands {
         }
     }
 
-    /** Returns the rule for a prefix, or an empty rule if there is none. */
+    /** Returns the rule for a prefix, or a new empty rule if the prefix has none. */
     private static PathConf rule(FilerConf rules, String prefix) {
         return rules.getLocationsList().stream()
                 .filter(each -> each.getLocationPrefix().equals(prefix))
@@ -207,9 +207,9 @@ public final class LimitCommands {
     }
 
     /**
-     * Returns the limits with the command's changes applied.
+     * Returns the circuit breaker configuration with the command's changes applied.
      *
-     * @param now the stored JSON; empty if there is none
+     * @param current the stored JSON; empty if no limits are configured
      */
     private static byte[] limits(CommandRun run, byte[] now) throws CommandException, IOException {
         S3CircuitBreakerConfig.Builder limits = S3CircuitBreakerConfig.newBuilder();
@@ -226,7 +226,7 @@ public final class LimitCommands {
                     bucket,
                     changed(run, limits.getBucketsOrDefault(bucket, S3CircuitBreakerOptions.getDefaultInstance())));
         }
-        // No limit takes effect unless the global switch is on.
+        // Per-bucket limits take effect only if the global circuit breaker is enabled.
         if (limits.getBucketsCount() > 0 && !limits.hasGlobal())
             limits.getGlobalBuilder().setEnabled(true);
         if (!buckets.isEmpty()
@@ -265,7 +265,7 @@ public final class LimitCommands {
         return changed.build();
     }
 
-    /** Parses a limit into requests or bytes. */
+    /** Parses a limit value into a request count or, for type MB, a byte count. */
     private static long value(String text, String type) throws CommandException {
         if (!text.matches("[1-9][0-9]{0,11}"))
             throw new CommandException("-values must be positive integers, got " + text);

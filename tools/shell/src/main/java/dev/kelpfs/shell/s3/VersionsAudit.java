@@ -31,7 +31,7 @@ final class VersionsAudit {
     private static final String SUFFIX = ".versions";
     private static final String LATEST = "Seaweed-X-Amz-Latest-Version-";
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
-    /** A directory with one of these attributes is itself an object. */
+    /** Attributes that mark a directory entry as an S3 object. */
     private static final List<String> OBJECT = List.of("Kelp-Folder-Marker", "Seaweed-X-Amz-ETag");
 
     private final Buckets buckets;
@@ -102,8 +102,8 @@ final class VersionsAudit {
     }
 
     /**
-     * Returns whether an entry is a versions directory. Buckets and some objects are also directories and may have the
-     * same suffix.
+     * Returns whether an entry is a versions directory. The suffix alone is not enough, because buckets and some
+     * objects are also directories.
      */
     private boolean isVersionsDirectory(String parent, Entry entry) {
         boolean isObject = entry.getChunksCount() > 0
@@ -141,7 +141,7 @@ final class VersionsAudit {
     private boolean heal(String parent, Entry folder, State state) throws IOException {
         try {
             switch (state) {
-                // Not recursive, so that a version that was just written survives.
+                // Delete non-recursively, so that a concurrently written version is not lost.
                 case EMPTY ->
                     buckets.filer()
                             .delete(DeleteEntryRequest.newBuilder()

@@ -16,7 +16,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A settings file that several shells may update concurrently without losing each other's changes.
+ * A settings file in the filer, updated with optimistic concurrency control so that shells do not overwrite each
+ * other's changes.
  *
  * @param path absolute path
  * @param mode file permissions
@@ -24,7 +25,7 @@ import java.util.Optional;
 public record SharedSettings(FilerClient filer, String path, int mode) {
     private static final int MAX_ATTEMPTS = 20;
 
-    /** An update to the whole content, which may be retried against newer content. */
+    /** An update to the file's content. It is reapplied if the file was modified concurrently. */
     @FunctionalInterface
     public interface Change {
         /**

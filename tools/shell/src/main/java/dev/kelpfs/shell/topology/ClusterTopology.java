@@ -58,7 +58,9 @@ public record ClusterTopology(
         return nodes().flatMap(node -> node.disks().stream()).flatMap(disk -> disk.volumes().stream());
     }
 
-    /** Returns the total file count, counting replicated files once; 0 if any server does not report it. */
+    /**
+     * Returns the total file count, counting replicated files once, or 0 if any server does not report a file count.
+     */
     public long files() {
         Map<Long, Long> byVolume = new HashMap<>();
         volumes()

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Volume slots on disks of one type.
+ * Volume slot usage on disks of one type.
  *
- * @param type never empty; {@code hdd} is the empty string on the wire
+ * @param type the disk type, never empty; the wire format's empty string maps to {@code hdd}
  * @param active number of writable volumes
  * @param remote number of volumes whose data is in a remote tier
  */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** One disk of a server and the selected volumes on it. */
+/** One disk of a server, with the volumes on it that match the filter. */
 public record DiskView(
         String type, long id, DiskUsage usage, List<VolumeRow> volumes, List<EcRow> ecVolumes, VolumeTotals sums) {
     public DiskView {
@@ -21,8 +21,8 @@ public record DiskView(
     }
 
     /**
-     * Returns a server's disks by type and id. A server may have several disks of one type, which the master
-     * aggregates.
+     * Returns a server's disks, sorted by type and id. The master aggregates disks of the same type, so they are split
+     * up again by disk id.
      */
     static List<DiskView> of(DataNodeInfo node, VolumeFilter filter) {
         List<DiskView> disks = new ArrayList<>();

@@ -37,7 +37,7 @@ public record NodeView(String id, String address, List<DiskUsage> usage, List<Di
         }
     }
 
-    /** Returns whether the name is this server's id, or its address with or without the gRPC port. */
+    /** Returns whether the name matches this server's id or address; the gRPC port is optional. */
     public boolean isNamed(String name) {
         return name.equals(id)
                 || parsed(name)
@@ -46,7 +46,7 @@ public record NodeView(String id, String address, List<DiskUsage> usage, List<Di
                         .isPresent();
     }
 
-    /** Returns the server's address, or empty if the one reported by the master is invalid. */
+    /** Returns the server's address, or empty if the master reported an invalid address. */
     public Optional<ServerAddress> server() {
         return parsed(address);
     }

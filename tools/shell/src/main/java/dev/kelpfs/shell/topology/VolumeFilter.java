@@ -5,13 +5,13 @@ import dev.kelpfs.core.WildcardPattern;
 /**
  * Selects the volumes to list. Immutable.
  *
- * @param collections wildcard pattern with {@code *} and {@code ?}; empty for all; {@code _default} for the unnamed
- *     collection
- * @param volumeId 0 for all
+ * @param collections wildcard pattern with {@code *} and {@code ?}; empty for all collections; {@code _default} for the
+ *     unnamed collection
+ * @param volumeId the volume to select; 0 for all volumes
  * @param readOnly select only regular volumes that are read-only
  * @param writable select only regular volumes that are writable and below the size limit
  * @param sizeLimitBytes the volume size limit
- * @param dataCenter empty for all, as are {@code rack} and {@code dataNode}
+ * @param dataCenter the data center to select; empty for all, and likewise for {@code rack} and {@code dataNode}
  */
 public record VolumeFilter(
         String collections,

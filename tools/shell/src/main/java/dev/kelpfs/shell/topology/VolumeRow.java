@@ -7,8 +7,8 @@ import dev.kelpfs.wire.master.VolumeInformationMessage;
 /**
  * One replica of a volume on one disk.
  *
- * @param modifiedAtSecond seconds since the epoch
- * @param remoteStorageName empty unless its data is in a remote tier
+ * @param modifiedAtSecond last modification time in seconds since the epoch
+ * @param remoteStorageName the remote tier that holds the volume's data; empty for a local volume
  */
 public record VolumeRow(
         long id,
@@ -42,7 +42,7 @@ public record VolumeRow(
                 volume.getRemoteStorageName());
     }
 
-    /** Returns the number of replicas that its replication setting requires. */
+    /** Returns the number of replicas that the volume's replication setting requires. */
     public int requiredReplicas() {
         return ReplicaPlacement.parse(replicaPlacement).replicaCount();
     }

@@ -2,7 +2,7 @@ package dev.kelpfs.shell.topology;
 
 import java.util.stream.Stream;
 
-/** Totals of the volumes under one level of the topology, counting every replica. */
+/** Aggregate statistics for the volumes under a topology node, counting every replica. */
 public record VolumeTotals(long size, long fileCount, long deletedFileCount, long deletedBytes) {
     static final VolumeTotals NONE = new VolumeTotals(0, 0, 0, 0);
 

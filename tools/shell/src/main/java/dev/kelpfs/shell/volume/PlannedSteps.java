@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Prints a plan, or executes it in rounds, replanning from the current cluster state each round. Scoped to one command.
+ * Prints a plan, or executes it in rounds, replanning from the current cluster state before each round. Use one
+ * instance per command.
  */
 public final class PlannedSteps {
     /** The {@code -apply} flag of single-step commands, which defaults to true. */
@@ -31,8 +32,8 @@ public final class PlannedSteps {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /**
-     * Enough polls for a SeaweedFS master, which learns of changes from the next heartbeat; a Kelp master learns of
-     * them immediately.
+     * Maximum number of polls while waiting for the master to reflect a change. A Kelp master does so immediately, but
+     * a SeaweedFS master only after the next heartbeat.
      */
     private static final int MAX_POLLS = 120;
 
@@ -57,10 +58,10 @@ public final class PlannedSteps {
     }
 
     /**
-     * One step in the output.
+     * An output row for one step.
      *
      * @param done false if the step is only planned or has failed
-     * @param text the problem and the planned step, or its result
+     * @param text the problem and the planned step, or the step's result
      */
     private record Row(
             String action,
@@ -104,7 +105,7 @@ public final class PlannedSteps {
         }
     }
 
-    /** Returns the value of {@link #APPLY}; if it is true, fails unless the shell holds the lock. */
+    /** Returns the value of {@link #APPLY}, and checks that the admin lock is held if it is true. */
     static boolean applies(CommandRun run) throws CommandException {
         boolean apply = run.flags().isOn(APPLY.name());
         if (apply) run.requireLock();
@@ -217,7 +218,7 @@ public final class PlannedSteps {
         if (!problems.isEmpty()) throw new CommandException(String.join("; ", problems));
     }
 
-    /** Waits until the master reflects the changes, since the next plan would otherwise repeat them. */
+    /** Waits until the master's topology reflects the completed steps, so that the next plan does not repeat them. */
     private void awaitSeen(List<Outcome> outcomes) throws ServerCallException, CommandException, InterruptedException {
         List<VolumeStep> done =
                 outcomes.stream().filter(Outcome::done).map(Outcome::step).toList();

@@ -15,7 +15,10 @@ import java.util.Optional;
 
 /** Runs an operation on a volume that may have been moved or deleted since the command fetched the cluster state. */
 final class PresentVolume {
-    /** SeaweedFS masters learn of a moved or deleted volume only from the next heartbeat. */
+    /**
+     * Maximum number of retries. SeaweedFS masters learn that a volume was moved or deleted only from the next
+     * heartbeat.
+     */
     private static final int MAX_POLLS = 12;
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -51,8 +54,8 @@ final class PresentVolume {
     }
 
     /**
-     * Returns whether the master reports that the volume does not exist. A volume whose servers are offline is still
-     * known to it.
+     * Returns whether the master reports that the volume does not exist. A volume whose servers are merely offline does
+     * not count as deleted.
      */
     private static boolean isDeleted(CommandRun run, VolumeId volume) throws ServerCallException {
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder()

@@ -52,7 +52,8 @@ final class Replicas {
     }
 
     /**
-     * Returns the volumes to check, grouped by server; all of a server's volumes if no ids are given.
+     * Returns the ids of the volumes to check, grouped by server. If no ids are given, each server maps to an empty
+     * list, meaning all its volumes.
      *
      * @param nodes comma-separated servers; empty for all
      */

@@ -10,10 +10,10 @@ import java.util.stream.Stream;
  * The result of a scrub on one server.
  *
  * @param volumes number of volumes scrubbed
- * @param files number of file records in them, live or deleted
+ * @param files number of file records in those volumes, live or deleted
  * @param broken ids of the corrupt volumes
  * @param details descriptions of the corruption
- * @param error why the server did not finish; empty if it did
+ * @param error why the scrub did not finish; empty on success
  */
 record ServerScrub(String server, long volumes, long files, List<Long> broken, List<String> details, String error) {
     ServerScrub {
@@ -52,7 +52,7 @@ record ServerScrub(String server, long volumes, long files, List<Long> broken, L
                 + scrubs.stream().mapToLong(scrub -> scrub.broken().size()).sum() + " broken";
     }
 
-    /** Returns the error messages that make the command fail. */
+    /** Returns an error message for the failed scrub or for each corrupt volume. */
     Stream<String> problems() {
         if (!error.isEmpty()) return Stream.of(error);
         return broken.stream().map(id -> "broken: volume " + id + " on " + server);

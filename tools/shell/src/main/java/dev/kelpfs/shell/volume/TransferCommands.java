@@ -25,7 +25,7 @@ public final class TransferCommands {
 
     private TransferCommands() {}
 
-    /** Builds the command's step. */
+    /** Builds the copy or move step for a command. */
     @FunctionalInterface
     private interface Transfer {
         VolumeStep step(ReplicatedVolume volume, VolumeReplica source, StorageServer target);

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Detects data centers, racks and servers in a filter that do not exist in the cluster; otherwise a typo would look
- * like an empty server. Has no side effects.
+ * Warns about data centers, racks and servers that a filter names but that do not exist, so that a typo is not mistaken
+ * for an empty result. Has no side effects.
  */
 final class UnknownLocations {
     private UnknownLocations() {}

@@ -48,7 +48,7 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
         return FLAGS;
     }
 
-    /** One volume in the output. */
+    /** An output row with the comparison result for one volume. */
     private record Row(long volume, boolean equal, String text) {}
 
     @Override

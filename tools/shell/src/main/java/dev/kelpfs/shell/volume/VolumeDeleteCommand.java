@@ -27,7 +27,7 @@ public final class VolumeDeleteCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("node", "", "volume server, host:port"),
             Flag.text("volumeId", "", "volume id"),
-            Flag.duration("timeout", "0s", "timeout; 0 means none"),
+            Flag.duration("timeout", "0s", "request timeout; 0 uses the default of one hour"),
             Flag.toggle(
                     "keepFiles",
                     true,
@@ -99,8 +99,8 @@ public final class VolumeDeleteCommand implements ShellCommand {
     }
 
     /**
-     * Deletes a replica after syncing it to the others. An over-replicated volume, e.g. after volume.copy, may have
-     * received writes on only one replica.
+     * Deletes a replica after copying its unique files to the other replicas. An over-replicated volume, e.g. after
+     * volume.copy, may have received writes on only one replica.
      */
     private static void deleteSurplus(CommandRun run, String node)
             throws CommandException, ServerCallException, InterruptedException {

@@ -18,7 +18,7 @@ import java.util.List;
 
 /** The {@code volume.deleteEmpty} command. */
 public final class VolumeDeleteEmptyCommand implements ShellCommand {
-    /** A volume that has never held data consists of only its superblock. */
+    /** Size of a volume that has never held data, which consists of only its superblock. */
     private static final long SUPERBLOCK_BYTES = 8;
 
     private static final FlagTable FLAGS = FlagTable.bare(List.of(

@@ -101,8 +101,8 @@ public final class VolumeFsckCommand implements ShellCommand {
                 files = new FilerReferences(run.session().filer().client(), references, progress).collect();
             }
             if (!run.wantsJson()) run.out().println("the filer has " + files + " files");
-            // The scan can take hours in a large cluster. A filer that went offline meanwhile would be missing from the
-            // list of other filers.
+            // Check again, since the scan can take hours: a filer that went offline in the meantime would be silently
+            // left out of the scan below.
             List<KnownNames> known = run.session().masters().filers();
             if (run.flags().isOn("reallyDeleteFromVolume")) checkAllStoresOnline(run, known);
             for (ServerAddress other : run.session().filer().others(known)) {
@@ -119,7 +119,10 @@ public final class VolumeFsckCommand implements ShellCommand {
         }
     }
 
-    /** Checks that no metadata store is offline, since the data of its files would look orphaned. */
+    /**
+     * Checks that no filer metadata store is offline, since chunks referenced only by an offline store would look
+     * orphaned.
+     */
     private static void checkAllStoresOnline(CommandRun run, List<KnownNames> known) throws CommandException {
         List<OfflineFiler> offline = OfflineFiler.of(known);
         if (offline.isEmpty()) return;
@@ -131,7 +134,7 @@ public final class VolumeFsckCommand implements ShellCommand {
         run.err().println(reason);
     }
 
-    /** The orphans in one replica of a volume. */
+    /** An output row with the orphan statistics for one volume replica. */
     record Row(String dataNode, long volume, long entries, long orphans, long orphanBytes) {
         static Row of(ReplicatedVolume volume, Found found) {
             return new Row(

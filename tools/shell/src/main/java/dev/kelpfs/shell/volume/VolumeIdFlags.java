@@ -35,8 +35,8 @@ public final class VolumeIdFlags {
     }
 
     /**
-     * Rejects ids above 32 bits. They are truncated elsewhere, but here that would select a different volume than the
-     * one typed.
+     * Rejects ids that do not fit in 32 bits. Truncating them, as other parsers do, would silently select the wrong
+     * volume.
      */
     static long checkRange(long id) throws CommandException {
         if (id < 1 || id > MAX_ID) {

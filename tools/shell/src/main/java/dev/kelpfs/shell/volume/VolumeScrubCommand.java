@@ -23,7 +23,7 @@ import java.util.concurrent.Executors;
 
 /** The {@code volume.scrub} command. */
 public final class VolumeScrubCommand implements ShellCommand {
-    /** Long, because a rate-limited read of terabytes takes days. */
+    /** Scrub timeout per server. A rate-limited scrub of several terabytes can take days. */
     private static final Duration TIMEOUT = Duration.ofDays(30);
 
     private static final int MAX_CONCURRENT = 1_000;

@@ -51,7 +51,8 @@ public final class VolumeUnmountCommand implements ShellCommand {
         ClusterView cluster = PlannedSteps.cluster(run);
         StorageServer server = ClusterParts.server(cluster, run.required("node"));
         ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
-        // A server reports success even for a volume that it does not have.
+        // Check that the replica exists first, because a server reports success even for a volume that it does not
+        // have.
         ClusterParts.replica(cluster, volume, run.required("node"));
         run.session()
                 .volumeServers()

@@ -15,9 +15,9 @@ public final class VolumeVacuumSwitchCommand implements ShellCommand {
     private final boolean enables;
 
     /**
-     * Creates one of the two commands.
+     * Creates either the enable or the disable command.
      *
-     * @param enables true for the enable command
+     * @param enables true for {@code volume.vacuum.enable}
      */
     public VolumeVacuumSwitchCommand(boolean enables) {
         this.enables = enables;

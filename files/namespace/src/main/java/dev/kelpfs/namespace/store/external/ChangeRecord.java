@@ -57,9 +57,9 @@ final class ChangeRecord {
     }
 
     /**
-     * Creates a record for a path-specific database.
+     * Creates a record for the pending rollback of a path-specific database.
      *
-     * @param location the directory, starting with a slash, whose database did not apply a change
+     * @param location the absolute path of that database's root directory
      */
     ChangeRecord(FilerStore database, String location) {
         this.database = database;
@@ -70,8 +70,8 @@ final class ChangeRecord {
     void write(List<RowChange> changes, Instant now) throws IOException {
         byte[] content = encode(changes);
         int first = Math.min(content.length, PART_BYTES);
-        // Write one part at a time, because databases limit the request size. The old record keeps its parts until the
-        // new one is complete: after an earlier crash, it may have to restore rows that were already written.
+        // Write one part per request, because databases limit the request size. Alternate the part names so that the
+        // old record stays intact until the new one is complete: after a crash, it may still be needed to restore rows.
         String name = PARTS.get(records++ % PARTS.size());
         int parts = 0;
         for (int at = first; at < content.length; at += PART_BYTES) {
@@ -122,14 +122,14 @@ final class ChangeRecord {
     }
 
     /**
-     * Returns the change that removes the record, to be applied with a change that needs no record, or empty if there
-     * is no record.
+     * Returns the row change that deletes the write-ahead record, or empty if there is no record. The caller includes
+     * it in its next atomic write.
      */
     Optional<RowChange> removal() {
         return mayExist ? Optional.of(new RowChange.Delete(directory, OPEN)) : Optional.empty();
     }
 
-    /** Notes that the record has been removed. */
+    /** Marks the write-ahead record as deleted from the database. */
     void removed() {
         mayExist = false;
     }
@@ -189,8 +189,7 @@ final class ChangeRecord {
                         case PUT_VALUE -> new RowChange.PutValue(bytes(in), bytes(in));
                         default ->
                             throw new IOException(
-                                    "the write-ahead record contains a step of kind " + kind
-                                            + ", which this release does not support; start the filer release that wrote it once more");
+                                    "the write-ahead record contains a step of kind " + kind + ", which this release does not support;" + " run the filer release that wrote the record to replay it");
                     });
         }
         return changes;

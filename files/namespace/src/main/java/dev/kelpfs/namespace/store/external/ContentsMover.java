@@ -31,7 +31,7 @@ final class ContentsMover {
         this.clock = clock;
     }
 
-    /** A directory at its old path, with the listing position reached. */
+    /** A directory being moved, identified by its old path, and the listing cursor within it. */
     private static final class Level {
         final EntryPath path;
         final Entry directory;

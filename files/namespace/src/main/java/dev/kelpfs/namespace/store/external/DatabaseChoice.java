@@ -12,10 +12,10 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 
 /**
- * A filer's configured database.
+ * A filer's database configuration.
  *
- * @param drivers loads its {@link FilerStoreProvider} and driver; the loader's name shows users where they come from.
- *     Nothing is loaded until {@link #open}
+ * @param drivers the class loader for the {@link FilerStoreProvider} and its driver, whose name appears in error
+ *     messages. Nothing is loaded until {@link #open}
  * @param others path-specific databases, keyed by directory. These directories must not be nested, and these databases
  *     must not have path-specific databases themselves
  */
@@ -31,7 +31,7 @@ public record DatabaseChoice(StoreSettings settings, ClassLoader drivers, Map<En
     /**
      * Connects to this database, but not to the path-specific ones.
      *
-     * @throws IOException if the connection fails or a setting is invalid; the message gives the remedy
+     * @throws IOException if the connection fails or a setting is invalid; the message explains how to fix it
      */
     public FilerStore open() throws IOException {
         try {

@@ -18,17 +18,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Reads entries from database rows. Directories are read in pages, sized to the number of names the reader expects, or
- * small at first if that is unknown.
+ * Reads entries from database rows. Directories are listed in pages; the first page is sized to the caller's expected
+ * count, or is small if no count is given.
  */
 final class DatabaseEntries implements EntryReader {
     private static final int FIRST_PAGE = 16;
-    /** Limited because the entry sizes are not known yet. */
+    /** Maximum number of rows in the first page, which is read before the row sizes are known. */
     private static final int MAX_FIRST_PAGE = 256;
 
     private static final int MAX_PAGE = 1024;
     private static final int GROWTH_FACTOR = 4;
-    /** Target page size. A page is shrunk if the preceding rows suggest that it would exceed this. */
+    /** Target page size in bytes. The row limit is reduced if the previous page's average row size would exceed it. */
     private static final long PAGE_BYTES = 4 << 20;
 
     private final FilerStore database;

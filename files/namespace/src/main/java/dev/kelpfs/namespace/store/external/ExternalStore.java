@@ -34,10 +34,10 @@ import org.slf4j.LoggerFactory;
  * A metadata store in an external database, using SeaweedFS's layout of entries keyed by directory and name. Only one
  * filer uses the database at a time.
  *
- * <p>A change that the database can apply atomically is a single write. A larger one is first written to a
- * {@link ChangeRecord}. From then on readers see the whole change, because its unwritten part is merged into their
- * results. If the filer or the database fails midway, the change is completed before the next one or at the next
- * startup. Rows that the database might reject, and rows for path-specific databases, are written beforehand
+ * <p>A change that the database can apply atomically is a single write. A larger change is first written to a
+ * {@link ChangeRecord}. From then on readers see the whole change, because the rows not yet written are overlaid on
+ * their results. If the filer or the database fails midway, the change is completed before the next change or at the
+ * next startup. Rows that the database might reject, and rows for path-specific databases, are written beforehand
  * ({@link PreflightRows}).
  */
 public final class ExternalStore implements EntryStore {
@@ -52,11 +52,11 @@ public final class ExternalStore implements EntryStore {
     private final ChangeRecord record;
     private final PendingRollbacks rollbacks;
     /**
-     * Whether the last record write was unconfirmed, so the database may hold a different change than
-     * {@link #incomplete}.
+     * Whether the last write of the write-ahead record had an unknown outcome, so that the stored record may differ
+     * from {@link #incomplete}.
      */
     private boolean isRecordUnconfirmed;
-    /** A recorded change that is not known to be complete. */
+    /** The rows of a change that is in the write-ahead record but may not be fully applied. */
     private List<RowChange> incomplete = List.of();
     /** Whether the incomplete change is only the rollback of a rejected change. */
     private boolean isRollback;
@@ -188,7 +188,8 @@ public final class ExternalStore implements EntryStore {
         }
         rollbacks.restoreFor(writes);
         writePreflight(writes);
-        // The path-specific databases already have their rows, and may go down at any time.
+        // Leave out the rows for path-specific databases: they were already written, and replay must not depend on
+        // those databases being up.
         writes.removeIf(database::isPathSpecific);
         record(writes);
         afterwards.forEach(Runnable::run);
@@ -197,8 +198,8 @@ public final class ExternalStore implements EntryStore {
     }
 
     /**
-     * Writes the rows that a database might reject. If it does, or if the filer crashes, the previous rows are
-     * restored.
+     * Writes the rows that a database might reject ahead of the rest. If a row is rejected or the filer crashes, the
+     * previous rows are restored.
      */
     private void writePreflight(List<RowChange> writes) throws IOException {
         PreflightRows preflight = rollbacks.read(writes, entries, clock.instant());
@@ -250,7 +251,7 @@ public final class ExternalStore implements EntryStore {
     /**
      * Translates one store change into row changes.
      *
-     * @param afterwards receives actions to run as soon as the change is recorded
+     * @param onRecorded receives actions to run as soon as the change is recorded
      */
     private void add(StoreChange change, RowChanges rows, PendingEntries pending, List<Runnable> afterwards)
             throws IOException {
@@ -289,8 +290,8 @@ public final class ExternalStore implements EntryStore {
     }
 
     /**
-     * Moves an entry. Rows are keyed by path, so every entry below a renamed directory must be rewritten: together with
-     * the directory if there are few, otherwise in the background.
+     * Moves an entry. Rows are keyed by path, so every entry below a renamed directory must be rewritten: in the same
+     * change if there are few, otherwise in the background.
      */
     private Optional<Runnable> move(EntryPath from, EntryPath to, RowChanges rows, PendingEntries pending)
             throws IOException {
@@ -310,7 +311,7 @@ public final class ExternalStore implements EntryStore {
             });
         }
         if (contents.size() > MAX_INLINE_MOVE_ENTRIES) {
-            // Check now, because the background move could no longer reject it.
+            // Check up front, because the rename cannot be rejected once the background move has started.
             database.requireListableTree(from.toString());
             rollbacks.restoreAll();
             String note = stored.record(from, to, rows);

@@ -46,7 +46,10 @@ final class JournalRows {
     private final Map<Journal, Long> complete = new ConcurrentHashMap<>();
     /** The highest number appended by the latest change. */
     private final Map<Journal, Long> appended = new ConcurrentHashMap<>();
-    /** The minute most recently written to the minute index; the next field holds those being written. */
+    /**
+     * For each journal, the latest minute written to the minute index. {@code listing} holds the minutes whose index
+     * write is still in flight.
+     */
     private final Map<Journal, Long> listed = new ConcurrentHashMap<>();
 
     private final Map<Journal, Long> listing = new ConcurrentHashMap<>();
@@ -139,8 +142,8 @@ final class JournalRows {
     /** Starts collecting changes, beginning with the removal of empty minutes. */
     void begin(RowChanges changes) {
         listing.clear();
-        // If the database rejected the previous change, its other parts are now applied one by one, and later records
-        // must not be read yet.
+        // Forget the appends of a rejected batch. Its transactions are now retried one by one, and their records must
+        // not become readable early.
         appended.clear();
         for (Minute minute : Set.copyOf(empty)) {
             empty.remove(minute);

@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reads stored entries while the contents of renamed directories are still being moved. A large directory is renamed
- * immediately and its contents are moved in the background. An entry that is still at its old path is presented at the
- * new one.
+ * immediately and its contents are moved in the background. An entry that is still stored under its old path appears to
+ * readers at the new path.
  *
  * <p>Each such move is persisted across restarts as a row in {@code kelp.moving}, whose name is a number and whose
  * value is the old path, NUL, and the new path.
@@ -43,9 +43,9 @@ final class LargeMoves implements EntryReader, AutoCloseable {
     private final ContentsMover mover;
     private final Ticker ticker;
     private final List<Move> moves = new CopyOnWriteArrayList<>();
-    /** Confined to the writer thread. */
+    /** Number of the most recent move row. Confined to the writer thread. */
     private int lastRowNumber;
-    /** Confined to the writer thread. */
+    /** Whether {@link #close} has been called. Confined to the writer thread. */
     private boolean isClosed;
 
     /** An in-progress directory move, persisted under the name {@code row}. */
@@ -91,7 +91,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         return name;
     }
 
-    /** Presents the contents at the new path from now on. They are not physically moved until {@link #begin}. */
+    /** Makes the directory's contents visible at the new path. They are not physically moved until {@link #begin}. */
     void expose(String row, EntryPath from, EntryPath to) {
         CountDownLatch done = new CountDownLatch(1);
         Thread thread = Thread.ofVirtual().name("kelp-filer-contents").unstarted(() -> {
@@ -107,9 +107,9 @@ final class LargeMoves implements EntryReader, AutoCloseable {
     }
 
     /**
-     * Starts moving the contents of renamed directories in the background. Must be called after the rows for these
-     * renames are written: a row written after its move finished would remain, and the next startup would move a new
-     * directory with the old name.
+     * Starts moving the contents of renamed directories in the background. Must be called after the move rows are
+     * written: a row written after its move had finished would never be deleted, and the next startup would wrongly
+     * move a new directory with the old name.
      */
     void begin() {
         if (isClosed) return;
@@ -136,12 +136,12 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         }
     }
 
-    /** Waits until the entry is not being moved. */
+    /** Waits for any background move that affects this path. */
     void await(EntryPath path) throws IOException {
         await(move -> move.holds(path));
     }
 
-    /** Waits until neither the directory nor anything in it is being moved. */
+    /** Waits for any background move that affects this directory or its descendants. */
     void awaitAll(EntryPath directory) throws IOException {
         await(move -> move.holds(directory) || move.isWithin(directory));
     }

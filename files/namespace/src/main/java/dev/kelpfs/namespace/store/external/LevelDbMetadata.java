@@ -77,8 +77,8 @@ public final class LevelDbMetadata implements AutoCloseable {
     }
 
     /**
-     * Returns the number of entries that {@link #copyTo} skipped because their directory has no entry, so their path is
-     * unknown.
+     * Returns the number of orphaned entries that {@link #copyTo} skipped. Their parent directory has no entry, so
+     * their path cannot be determined.
      */
     public long countLost() throws IOException {
         return rows.countUnread();

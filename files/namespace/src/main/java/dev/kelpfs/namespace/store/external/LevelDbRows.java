@@ -45,7 +45,7 @@ final class LevelDbRows implements FilerStore {
     private static final String MAIN = "_main";
     private static final String BUCKETS = "/buckets/";
     private static final int BATCH_SIZE = 1000;
-    /** Used in place of a database number to mark directories that have been read. */
+    /** Reserved database number for the marker rows of directories that have been read. */
     private static final int READ = -1;
 
     private static final int PREFIX_BYTES = Integer.BYTES + 16;
@@ -53,7 +53,7 @@ final class LevelDbRows implements FilerStore {
     private final Path directory;
     private final Options options = new Options().setCreateIfMissing(true).setInfoLogLevel(InfoLogLevel.WARN_LEVEL);
     private final RocksDB rows;
-    /** Numbers of the buckets that have a dedicated database. */
+    /** Database numbers of the buckets that have a dedicated database, by bucket name. */
     private final Map<String, Integer> buckets = new HashMap<>();
 
     private LevelDbRows(Path directory, Path work) throws RocksDBException {

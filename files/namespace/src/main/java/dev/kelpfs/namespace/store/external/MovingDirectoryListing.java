@@ -27,13 +27,14 @@ final class MovingDirectoryListing {
     void list(NameRange names, Predicate<Entry> visitor) throws IOException {
         NameRange rest = names;
         while (true) {
-            // Read in this order: anything that left the old path before it was read is at the new one by now.
+            // Read the old path first: an entry that was moved before that read is then guaranteed to be at the new
+            // path.
             List<Entry> atOldPath = page(old, rest);
             List<Entry> atNewPath = page(now, rest);
             TreeMap<String, Entry> both = new TreeMap<>(NameOrder.BY_BYTES);
             atOldPath.forEach(entry -> both.put(entry.getName(), entry));
             atNewPath.forEach(entry -> both.putIfAbsent(entry.getName(), entry));
-            // Either path may have more names past the end of a full page.
+            // A full page may be followed by more names, so drop everything after its last name.
             if (atOldPath.size() == PAGE_SIZE)
                 both.tailMap(atOldPath.getLast().getName(), false).clear();
             if (atNewPath.size() == PAGE_SIZE)

@@ -39,7 +39,7 @@ final class OwnedDatabase implements FilerStore {
     private final StoreOwner self;
     private final String id;
     private final PeriodicTask task;
-    /** Guarded by {@code this}, which also serializes all writes to the database. */
+    /** Number of heartbeats written. Guarded by {@code this}, which also serializes all writes to the database. */
     @GuardedBy("this")
     private long heartbeats;
     /** Time of the last heartbeat. */
@@ -81,7 +81,7 @@ final class OwnedDatabase implements FilerStore {
         OwnedDatabase owned = new OwnedDatabase(database, self);
         owned.heartbeat();
         if (owner.isPresent()) {
-            // Other filers may have been waiting out the same crash. The last writer wins.
+            // Other filers may have been waiting for the same crashed owner. The last writer wins, so check again.
             pause(self.ticker());
             if (owned.isTaken()) throw new DatabaseInUseException(database.toString(), Optional.empty());
         }
@@ -111,7 +111,7 @@ final class OwnedDatabase implements FilerStore {
         try {
             if (!isFenced) check();
         } catch (IOException unavailable) {
-            // The failure is reported to any reader or writer.
+            // Clients get the database error on their own requests, so log only at debug level.
             LOG.debug("failed to write the ownership heartbeat", unavailable);
         }
     }
@@ -144,7 +144,7 @@ final class OwnedDatabase implements FilerStore {
         if (!isFenced && self.ticker().since(lastHeartbeatNanos).compareTo(OWNERSHIP_RECHECK_AGE) >= 0) check();
         if (isFenced)
             throw new IOException(
-                    "fenced: another filer now owns the metadata store " + database + "; stop one of the two");
+                    "fenced: another filer now owns the metadata store " + database + "; stop one of the two filers");
         database.write(changes);
     }
 

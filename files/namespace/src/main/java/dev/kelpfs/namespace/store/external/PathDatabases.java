@@ -31,7 +31,7 @@ final class PathDatabases implements FilerStore {
     }
 
     /**
-     * A directory as addressed within its database.
+     * A directory resolved to the database that holds it.
      *
      * @param location the database's root directory; empty for the main database
      */
@@ -114,7 +114,10 @@ final class PathDatabases implements FilerStore {
         };
     }
 
-    /** Returns whether these changes, plus one internal change, can be applied atomically. */
+    /**
+     * Returns whether these changes can be applied atomically, leaving one extra slot for deleting the write-ahead
+     * record.
+     */
     boolean canApplyAtomically(List<RowChange> changes) {
         return changes.size() < main.maxAtomicChanges()
                 && (others.isEmpty() || changes.stream().allMatch(change -> place(change).database == main))
@@ -122,7 +125,9 @@ final class PathDatabases implements FilerStore {
                         || changes.stream().mapToLong(PathDatabases::bytes).sum() <= main.maxAtomicBytes());
     }
 
-    /** Groups changes by database, keyed by its directory. The main database's key is the empty string. */
+    /**
+     * Groups changes by database, keyed by the database's root directory. The main database's key is the empty string.
+     */
     Map<String, List<RowChange>> byLocation(List<RowChange> changes) {
         Map<String, List<RowChange>> parts = new TreeMap<>();
         for (RowChange change : changes)

@@ -18,15 +18,15 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Tracks rollbacks pending in path-specific databases, for changes that failed because such a database went down or
- * rejected part of one. The previous rows are restored when the next change needs that database, but readers see them
+ * Tracks pending rollbacks in path-specific databases, for changes that failed because such a database went down or
+ * rejected some rows. The previous rows are restored when the next change needs that database, but readers see them
  * immediately. An unavailable database therefore blocks only the changes that need it. The pending rollbacks are
  * persisted in the main database. Not thread-safe.
  */
 final class PendingRollbacks {
     /**
-     * After a failure that took this long, changes fail fast for a while, so that they do not block all other changes
-     * each time.
+     * Circuit breaker threshold: if a database takes this long to fail, changes that need it fail fast for a while
+     * instead of stalling all other changes.
      */
     private static final Duration SLOW_FAILURE_THRESHOLD = Duration.ofSeconds(1);
 
@@ -97,8 +97,7 @@ final class PendingRollbacks {
                 throw new IOException(last.reason.getMessage(), last.reason);
             List<RowChange> rows = before.get(location);
             if (rows == null) continue;
-            // Most of these rows were never written. A full database would reject rewriting them, and could then never
-            // be emptied.
+            // Skip unchanged rows: a full database rejects writes, which would block the deletes that free space.
             List<RowChange> changed = new ArrayList<>();
             for (RowChange row : rows) if (isChanged(row)) changed.add(row);
             if (!changed.isEmpty()) write(changed);
@@ -147,7 +146,7 @@ final class PendingRollbacks {
         T run() throws IOException;
     }
 
-    /** Runs a call, recording a slow failure of any of these databases. */
+    /** Runs a call, tripping the circuit breaker for these databases if it fails slowly. */
     private <T> T trackingFailures(Set<String> locations, Call<T> call) throws IOException {
         long begin = ticker.nanos();
         try {

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rows of a change that must be written before it is recorded, along with the rows they replace. These are the rows
- * that a database might reject because of their size or unusual names, and all rows for path-specific databases. A
- * recorded change must be completed, so a row that is rejected every time would block all later changes.
+ * The rows of a change that are written ahead of its write-ahead record, along with the rows they replace. These are
+ * the rows that a database might reject because of their size or unusual names, and all rows for path-specific
+ * databases. A recorded change must be completed, so a row that is always rejected would block all later changes.
  *
  * @param rows the rows that the change writes
  * @param before the changes that restore the previous rows
@@ -85,8 +85,8 @@ record PreflightRows(List<RowChange> rows, List<RowChange> before, EntryReader e
     }
 
     /**
-     * Returns whether a string may be rejected. Some databases trim spaces, lack four-byte characters, or treat
-     * characters such as quotes and asterisks specially.
+     * Returns whether a database might reject or alter a name. Some databases trim spaces, do not support four-byte
+     * UTF-8, or treat characters such as quotes and asterisks specially.
      */
     private static boolean isUnusual(String text, int maxBytes) {
         return text.getBytes(UTF_8).length > maxBytes

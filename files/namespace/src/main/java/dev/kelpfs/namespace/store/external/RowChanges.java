@@ -10,10 +10,10 @@ import java.util.Map;
 final class RowChanges {
     private static final byte[] EMPTY = {};
 
-    /** Changes by target: a {@link Place}, or the key of a value. */
+    /** Changes keyed by their target: a {@link RowKey} for rows, or the key of a key-value pair. */
     private final Map<Object, RowChange> changes = new LinkedHashMap<>();
 
-    /** A row, or all rows of a directory if the name is empty. */
+    /** Identifies a row, or all rows of a directory if the name is empty. */
     private record Place(String directory, String name) {}
 
     void put(String directory, String name, byte[] value, int secondsToLive) {

@@ -18,7 +18,7 @@ final class SeaweedEvents {
             DateTimeFormatter.ofPattern("yyyy-MM-dd", Locale.ROOT).withZone(ZoneOffset.UTC);
     private static final DateTimeFormatter MINUTE =
             DateTimeFormatter.ofPattern("HH-mm", Locale.ROOT).withZone(ZoneOffset.UTC);
-    /** Sorts after the dot that follows the minute in a file name. */
+    /** Suffix that sorts after every event file of a given minute, whose names continue with a dot. */
     private static final String AFTER_MINUTE = "~";
 
     private static final int MAX_DAYS = 400;

@@ -7,12 +7,12 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
- * A filer that takes exclusive ownership of databases.
+ * Identifies a filer that takes exclusive ownership of databases.
  *
- * @param address advertised to other filers that want the same database ({@link DatabaseInUseException}); empty if this
- *     filer serves no clients
- * @param lost called with the reason if another filer takes over one of the databases, in which case this filer must
- *     stop
+ * @param address reported to other filers that try to open the same database ({@link DatabaseInUseException}); empty if
+ *     this filer serves no clients
+ * @param onFenced called with the reason if another filer takes over one of the databases, in which case this filer
+ *     must stop
  */
 public record StoreOwner(
         Optional<ServerAddress> address, Ticker ticker, RandomGenerator random, Consumer<String> lost) {

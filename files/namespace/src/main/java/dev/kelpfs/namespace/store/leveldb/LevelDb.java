@@ -17,7 +17,7 @@ public final class LevelDb {
 
     private LevelDb() {}
 
-    /** Receives changes. */
+    /** Receives the replayed puts and deletes. */
     public interface Target {
         void put(byte[] key, byte[] value) throws IOException;
 
@@ -30,9 +30,9 @@ public final class LevelDb {
     }
 
     /**
-     * Replays changes that reproduce the database's contents. For each key, the latest change comes last.
+     * Replays the database's contents as puts and deletes. For each key, the latest change comes last.
      *
-     * @throws IOException also if a file is corrupt; the message identifies it
+     * @throws IOException if a file cannot be read or is corrupt; the message names the file
      */
     public static void read(Path directory, Disk disk, Target target) throws IOException {
         TableList list = TableList.read(directory, disk);
@@ -52,7 +52,7 @@ public final class LevelDb {
         return Long.parseLong(log.substring(0, log.indexOf('.')));
     }
 
-    /** Passes on only the first change for each key in a table, which is the latest. */
+    /** Wraps the target so that it receives only the newest change for each key in a table, which sorts first. */
     private static TableFile.Rows latest(Target target) {
         byte[][] last = new byte[1][];
         return (key, value) -> {

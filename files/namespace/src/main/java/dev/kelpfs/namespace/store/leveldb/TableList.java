@@ -15,9 +15,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The manifest of a database: its tables, and the first log that has later changes. {@code CURRENT} holds the name of
- * the manifest file, whose records ({@link LogRecords}) add up to the state. A record is a sequence of fields, each a
- * tag followed by the data shown below. Numbers are varints, and byte strings are length-prefixed.
+ * A LevelDB manifest, which lists the database's tables and the oldest log that has not been flushed to a table.
+ * {@code CURRENT} holds the name of the manifest file, whose records ({@link LogRecords}) are replayed to get the
+ * current state. A record is a sequence of fields, each a tag followed by the data shown below. Numbers are varints,
+ * and byte strings are length-prefixed.
  *
  * <pre>
  * 1   comparator name                  5   level, key: compaction pointer
@@ -25,7 +26,7 @@ import java.util.Map;
  * 3   next file number                 7   level, number, size, first and last key of a new table
  * 4   last sequence number             9   number of the previous log
  * </pre>
- * Source: https://github.com/google/leveldb/blob/main/doc/impl.md and db/version_edit.cc there.
+ * Source: https://github.com/google/leveldb/blob/main/doc/impl.md and its db/version_edit.cc.
  */
 final class TableList {
     private static final String COMPARATOR = "leveldb.BytewiseComparator";
@@ -91,8 +92,8 @@ final class TableList {
     }
 
     /**
-     * Returns the tables with the oldest rows first. For a given key, a lower level is newer, as is a higher-numbered
-     * table in level 0.
+     * Returns the tables from oldest to newest. Lower levels hold newer data, and within level 0, higher-numbered
+     * tables are newer.
      */
     List<Table> oldestFirst() {
         List<Table> sorted = new ArrayList<>(tables.values());
