@@ -88,10 +88,8 @@
     <skipTests>false</skipTests>
     <skipUnitTests>${skipTests}</skipUnitTests>
 
-    <!-- The JDK 25 launcher, and an option for a forked javac. These values apply when Maven itself runs on JDK 25 and
-         compiles in-process; the another-java profile overrides them. -->
+    <!-- The JDK 25 launcher. The another-java profile overrides this. -->
     <kelp.java>${java.home}/bin/java</kelp.java>
-    <kelp.javac.process>-Xlint:all</kelp.javac.process>
 
     <netty.version>4.2.18.Final</netty.version>
     <grpc.version>1.85.1</grpc.version>
@@ -303,7 +301,6 @@
             <compilerArgs>
               <arg>-Xlint:all</arg>
               <arg>-Werror</arg>
-              <arg>${kelp.javac.process}</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -401,9 +398,24 @@
         <kelp.java>java</kelp.java>
         <!-- To distribute test classes over several forks, Failsafe loads them in Maven's JVM, which an older Java cannot do. -->
         <kelp.integrationForks>1</kelp.integrationForks>
-        <kelp.javac.process>-J-XX:TieredStopAtLevel=1</kelp.javac.process>
       </properties>
       <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- The build starts about a hundred short-lived compilers, so tune them for startup time. -->
+                <compilerArgs combine.children="append">
+                  <arg>-J-XX:TieredStopAtLevel=1</arg>
+                  <arg>-J-XX:+UseSerialGC</arg>
+                  <arg>-J-Xmn256m</arg>
+                </compilerArgs>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

@@ -34,9 +34,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
-          <compilerArgs combine.self="override">
-            <arg>-Xlint:all,-path</arg>
-            <arg>-Werror</arg>
+          <compilerArgs combine.children="append">
+            <arg>-Xlint:-path</arg>
           </compilerArgs>
         </configuration>
       </plugin>

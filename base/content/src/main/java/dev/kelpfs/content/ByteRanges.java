@@ -22,14 +22,14 @@ public final class ByteRanges {
         record Whole() implements Requested {}
 
         /** A single range was requested; respond with 206. */
-        record One(BodyRange range) implements Requested {}
+        record Single(BodyRange range) implements Requested {}
 
         /**
          * Multiple ranges were requested; respond with 206 and {@code multipart/byteranges}. The ranges are in request
          * order, and their total length does not exceed the body length.
          */
-        record Several(List<BodyRange> ranges) implements Requested {
-            public Several {
+        record Multiple(List<BodyRange> ranges) implements Requested {
+            public Multiple {
                 ranges = List.copyOf(ranges);
             }
         }
@@ -74,8 +74,8 @@ public final class ByteRanges {
         if (items == 0 || sum > total || (items > 1 && rules == RangeRules.SINGLE)) return new Requested.Whole();
         return switch (ranges.size()) {
             case 0 -> new Requested.Unsatisfiable();
-            case 1 -> new Requested.One(ranges.get(0));
-            default -> new Requested.Several(ranges);
+            case 1 -> new Requested.Single(ranges.get(0));
+            default -> new Requested.Multiple(ranges);
         };
     }
 

@@ -32,7 +32,7 @@ public final class InFlightLimiter {
     private final Duration maxWait;
     private final Runnable onWait;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition decreased = lock.newCondition();
+    private final Condition capacityAvailable = lock.newCondition();
 
     /** FIFO queue with one ticket per waiting request. */
     @GuardedBy("lock")
@@ -117,7 +117,7 @@ public final class InFlightLimiter {
                 inFlight++;
             } finally {
                 waiting.remove(ticket);
-                decreased.signalAll();
+                capacityAvailable.signalAll();
             }
         } finally {
             lock.unlock();
@@ -126,12 +126,12 @@ public final class InFlightLimiter {
 
     @GuardedBy("lock")
     private void awaitTurn(Object ticket, BooleanSupplier abandoned) throws InterruptedException {
-        long left = maxWait.toNanos();
-        boolean waits = false;
+        long remainingNanos = maxWait.toNanos();
+        boolean hasWaited = false;
         while (exceedsLimits() || waiting.peekFirst() != ticket) {
-            if (!waits) onWait.run();
-            waits = true;
-            if (left <= 0) {
+            if (!hasWaited) onWait.run();
+            hasWaited = true;
+            if (remainingNanos <= 0) {
                 throw new HttpException(
                         TOO_MANY_REQUESTS,
                         "too many requests in flight: " + of(inFlight, limitRequests) + " requests, "
@@ -139,8 +139,8 @@ public final class InFlightLimiter {
             }
             if (abandoned.getAsBoolean())
                 throw new HttpException(CLIENT_CLOSED_REQUEST, "client disconnected while its request was queued");
-            long slice = Math.min(left, CHECK_NANOS);
-            left -= slice - decreased.awaitNanos(slice);
+            long slice = Math.min(remainingNanos, CHECK_NANOS);
+            remainingNanos -= slice - capacityAvailable.awaitNanos(slice);
         }
     }
 
@@ -158,7 +158,7 @@ public final class InFlightLimiter {
         try {
             inFlightBytes -= bytes;
             inFlight--;
-            decreased.signalAll();
+            capacityAvailable.signalAll();
         } finally {
             lock.unlock();
         }

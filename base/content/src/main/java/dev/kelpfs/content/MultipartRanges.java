@@ -11,7 +11,7 @@ import java.util.List;
  */
 record MultipartRanges(List<BodyRange> ranges, long total, String boundary, String type) {
     /** Returns the boundary and headers that precede a part's data. */
-    byte[] head(int index) {
+    byte[] partHeader(int index) {
         String text = (index == 0 ? "--" : "\r\n--") + boundary
                 + "\r\nContent-Range: " + ranges.get(index).contentRange(total)
                 + "\r\nContent-Type: " + type + "\r\n\r\n";
@@ -19,15 +19,15 @@ record MultipartRanges(List<BodyRange> ranges, long total, String boundary, Stri
     }
 
     /** Returns the closing boundary. */
-    byte[] tail() {
+    byte[] closingBoundary() {
         return ("\r\n--" + boundary + "--\r\n").getBytes(StandardCharsets.ISO_8859_1);
     }
 
     /** Returns the length of the whole body. */
     long bytes() {
-        long bytes = tail().length;
+        long bytes = closingBoundary().length;
         for (int i = 0; i < ranges.size(); i++)
-            bytes += head(i).length + ranges.get(i).length();
+            bytes += partHeader(i).length + ranges.get(i).length();
         return bytes;
     }
 }

@@ -64,7 +64,7 @@ public final class RangeResponses {
             String range = range(request, headers);
             if (range != null)
                 return ranged(ByteRanges.parse(range, data.readableBytes(), rules), data, buffers, headers);
-            Response response = whole(data, headers);
+            Response response = fullResponse(data, headers);
             transferred = true;
             return response;
         } finally {
@@ -76,25 +76,25 @@ public final class RangeResponses {
     private Response ranged(Requested requested, ByteBuf data, ByteBufAllocator buffers, Consumer<Response> headers) {
         int total = data.readableBytes();
         return switch (requested) {
-            case Requested.Whole _ -> whole(data.retain(), headers);
-            case Requested.One(var range) -> {
+            case Requested.Whole _ -> fullResponse(data.retain(), headers);
+            case Requested.Single(var range) -> {
                 Response response = one(range, total, headers);
                 ByteBuf part = data.retainedSlice(data.readerIndex() + (int) range.start(), (int) range.length());
                 sniff(response, part);
                 yield response.body(part);
             }
-            case Requested.Several(var ranges) -> {
+            case Requested.Multiple(var ranges) -> {
                 Response response = withHeaders(PARTIAL, headers);
                 MultipartRanges parts = multipart(response, ranges, total);
                 ByteBuf body = buffers.buffer((int) parts.bytes());
                 response.body(body);
                 for (int i = 0; i < ranges.size(); i++) {
-                    body.writeBytes(parts.head(i));
+                    body.writeBytes(parts.partHeader(i));
                     body.writeBytes(
                             data, data.readerIndex() + (int) ranges.get(i).start(), (int)
                                     ranges.get(i).length());
                 }
-                body.writeBytes(parts.tail());
+                body.writeBytes(parts.closingBoundary());
                 yield response;
             }
             case Requested.Unsatisfiable _ -> unsatisfiable(total, headers);
@@ -116,8 +116,8 @@ public final class RangeResponses {
             Requested requested = range == null ? new Requested.Whole() : ByteRanges.parse(range, total, rules);
             Response response = switch (requested) {
                 case Requested.Whole _ -> stream(withHeaders(OK, headers), content, 0, total);
-                case Requested.One(var one) -> stream(one(one, total, headers), content, one.start(), one.length());
-                case Requested.Several(var ranges) -> stream(withHeaders(PARTIAL, headers), content, ranges);
+                case Requested.Single(var one) -> stream(one(one, total, headers), content, one.start(), one.length());
+                case Requested.Multiple(var ranges) -> stream(withHeaders(PARTIAL, headers), content, ranges);
                 case Requested.Unsatisfiable _ -> unsatisfiable(total, headers);
             };
             transferred = !(requested instanceof Requested.Unsatisfiable);
@@ -132,9 +132,9 @@ public final class RangeResponses {
         // header.
         String range = rules == RangeRules.SINGLE ? range(request, headers) : null;
         return switch (range == null ? new Requested.Whole() : ByteRanges.parse(range, total, rules)) {
-            case Requested.One(var one) -> one(one, total, headers).headLength(one.length());
+            case Requested.Single(var one) -> one(one, total, headers).headLength(one.length());
             case Requested.Unsatisfiable _ -> unsatisfiable(total, headers);
-            case Requested.Whole _, Requested.Several _ ->
+            case Requested.Whole _, Requested.Multiple _ ->
                 withHeaders(OK, headers).headLength(total);
         };
     }
@@ -163,7 +163,7 @@ public final class RangeResponses {
 
     private static Response stream(Response response, ContentSource content, long from, long count)
             throws IOException, InterruptedException {
-        if (wantsSniffing(response) && count > 0) {
+        if (needsSniffing(response) && count > 0) {
             response.header(CONTENT_TYPE, ContentSniffer.sniff(content.peek(from, (int)
                     Math.min(ContentSniffer.BYTES, count))));
         }
@@ -179,10 +179,10 @@ public final class RangeResponses {
         return response.stream(parts.bytes(), sink -> {
             try (content) {
                 for (int i = 0; i < ranges.size(); i++) {
-                    send(sink, parts.head(i));
+                    send(sink, parts.partHeader(i));
                     content.writeTo(sink, ranges.get(i).start(), ranges.get(i).length());
                 }
-                send(sink, parts.tail());
+                send(sink, parts.closingBoundary());
             }
         });
     }
@@ -191,7 +191,7 @@ public final class RangeResponses {
         sink.write(ByteBuffer.wrap(bytes));
     }
 
-    private static Response whole(ByteBuf data, Consumer<Response> headers) {
+    private static Response fullResponse(ByteBuf data, Consumer<Response> headers) {
         Response response = withHeaders(OK, headers);
         sniff(response, data);
         return response.body(data);
@@ -228,13 +228,13 @@ public final class RangeResponses {
     }
 
     private static void sniff(Response response, ByteBuf body) {
-        if (!wantsSniffing(response) || !body.isReadable()) return;
+        if (!needsSniffing(response) || !body.isReadable()) return;
         byte[] start = new byte[Math.min(ContentSniffer.BYTES, body.readableBytes())];
         body.getBytes(body.readerIndex(), start);
         response.header(CONTENT_TYPE, ContentSniffer.sniff(start));
     }
 
-    private static boolean wantsSniffing(Response response) {
+    private static boolean needsSniffing(Response response) {
         return response.header(CONTENT_TYPE).isEmpty()
                 && response.header(HttpHeaderNames.CONTENT_ENCODING).isEmpty();
     }

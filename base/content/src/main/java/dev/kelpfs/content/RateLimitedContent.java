@@ -29,7 +29,7 @@ public final class RateLimitedContent implements ContentSource {
 
     @Override
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
-        content.writeTo(new Paced(sink), from, count);
+        content.writeTo(new ThrottledSink(sink), from, count);
     }
 
     @Override
@@ -46,10 +46,10 @@ public final class RateLimitedContent implements ContentSource {
      * A sink that throttles writes. It does not support zero-copy file transfers, which would be sent in a single
      * burst.
      */
-    private final class Paced implements BodySink {
+    private final class ThrottledSink implements BodySink {
         private final BodySink sink;
 
-        Paced(BodySink sink) {
+        ThrottledSink(BodySink sink) {
             this.sink = sink;
         }
 
@@ -57,7 +57,7 @@ public final class RateLimitedContent implements ContentSource {
         public void write(ByteBuffer source) throws IOException, InterruptedException {
             while (source.hasRemaining()) {
                 int count = Math.min(source.remaining(), pieceBytes());
-                rate.take(count);
+                rate.acquire(count);
                 sink.write(source.slice(source.position(), count));
                 source.position(source.position() + count);
             }
@@ -68,7 +68,7 @@ public final class RateLimitedContent implements ContentSource {
             try {
                 while (source.isReadable()) {
                     int count = Math.min(source.readableBytes(), pieceBytes());
-                    rate.take(count);
+                    rate.acquire(count);
                     sink.write(source.readRetainedSlice(count));
                 }
             } finally {

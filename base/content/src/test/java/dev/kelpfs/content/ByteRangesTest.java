@@ -27,7 +27,7 @@ class ByteRangesTest {
         for (RangeRules rules : RangeRules.values()) {
             assertThat(ByteRanges.parse(header, 16, rules))
                     .as(rules.name())
-                    .isEqualTo(new Requested.One(new BodyRange(start, length)));
+                    .isEqualTo(new Requested.Single(new BodyRange(start, length)));
         }
     }
 
@@ -99,10 +99,10 @@ class ByteRangesTest {
     void preservesOrderAndLimitsRangeCount() {
         RangeRules rules = RangeRules.STANDARD;
         assertThat(ByteRanges.parse("bytes=0-1,4-5,-1", 16, rules))
-                .isEqualTo(
-                        new Requested.Several(List.of(new BodyRange(0, 2), new BodyRange(4, 2), new BodyRange(15, 1))));
+                .isEqualTo(new Requested.Multiple(
+                        List.of(new BodyRange(0, 2), new BodyRange(4, 2), new BodyRange(15, 1))));
         assertThat(ByteRanges.parse("bytes=" + "0-0,".repeat(ByteRanges.MAX_RANGES), 1 << 20, rules))
-                .isInstanceOf(Requested.Several.class);
+                .isInstanceOf(Requested.Multiple.class);
         assertThat(ByteRanges.parse("bytes=" + "0-0,".repeat(10_000), 1 << 20, rules))
                 .isInstanceOf(Requested.Unsatisfiable.class);
         assertThat(new BodyRange(4, 2).contentRange(16)).isEqualTo("bytes 4-5/16");

@@ -30,7 +30,7 @@ public final class ByteRate {
     }
 
     /** Accounts for the given bytes and blocks until they may be sent. */
-    public void take(long bytes) throws InterruptedException {
+    public void acquire(long bytes) throws InterruptedException {
         if (bytesPerSecond == 0) return;
         long wait;
         synchronized (this) {
@@ -64,8 +64,8 @@ public final class ByteRate {
 
     private void count(int bytes) throws InterruptedIOException {
         try {
-            take(bytes);
-        } catch (InterruptedException stopping) {
+            acquire(bytes);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for the rate limiter");
         }

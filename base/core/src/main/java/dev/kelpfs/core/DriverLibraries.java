@@ -45,9 +45,8 @@ public final class DriverLibraries {
             for (P provider : ServiceLoader.load(service, loader())) {
                 if (filter.test(provider)) return provider;
             }
-        } catch (ServiceConfigurationError | LinkageError broken) {
-            throw new IOException(
-                    "cannot load the jars in " + loader().getName() + " for " + purpose + ": " + broken, broken);
+        } catch (ServiceConfigurationError | LinkageError e) {
+            throw new IOException("cannot load the jars in " + loader().getName() + " for " + purpose + ": " + e, e);
         }
         throw new IOException("no driver jar for " + purpose + " found in " + loader().getName() + "; " + REMEDY);
     }
@@ -67,8 +66,8 @@ public final class DriverLibraries {
     private static URL url(File jar) {
         try {
             return jar.toURI().toURL();
-        } catch (MalformedURLException impossible) {
-            throw new IllegalStateException("cannot convert " + jar + " to a URL", impossible);
+        } catch (MalformedURLException e) {
+            throw new IllegalStateException("cannot convert " + jar + " to a URL", e);
         }
     }
 }

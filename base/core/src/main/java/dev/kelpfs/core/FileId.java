@@ -67,11 +67,11 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
         return volume + "," + keyCookie();
     }
 
-    private static long hex(String text, int from, int to, String whole) {
+    private static long hex(String text, int from, int to, String input) {
         long value = 0;
         for (int i = from; i < to; i++) {
             int digit = hexDigit(text.charAt(i));
-            if (digit < 0) throw badKey(whole, "'" + text.charAt(i) + "' is not a hex digit");
+            if (digit < 0) throw badKey(input, "'" + text.charAt(i) + "' is not a hex digit");
             value = value << 4 | digit;
         }
         return value;

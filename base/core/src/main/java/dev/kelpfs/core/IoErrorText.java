@@ -23,9 +23,9 @@ public final class IoErrorText {
      * @param failed an {@link IOException}, or an {@link UncheckedIOException} wrapping one
      */
     public static String of(Exception failed) {
-        Throwable known = failed instanceof UncheckedIOException ? Objects.requireNonNull(failed.getCause()) : failed;
-        String message = known.getMessage() == null ? known.toString() : known.getMessage();
-        if (!(known instanceof FileSystemException file) || file.getReason() != null) return message;
+        Throwable cause = failed instanceof UncheckedIOException ? Objects.requireNonNull(failed.getCause()) : failed;
+        String message = cause.getMessage() == null ? cause.toString() : cause.getMessage();
+        if (!(cause instanceof FileSystemException file) || file.getReason() != null) return message;
         if (file instanceof NoSuchFileException) return message + ": no such file or directory";
         if (file instanceof AccessDeniedException) return message + ": permission denied";
         if (file instanceof FileAlreadyExistsException) return message + ": file exists";

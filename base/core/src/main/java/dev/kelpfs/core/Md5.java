@@ -14,7 +14,7 @@ public final class Md5 {
     public static MessageDigest start() {
         try {
             return (MessageDigest) EMPTY.clone();
-        } catch (CloneNotSupportedException notCloneable) {
+        } catch (CloneNotSupportedException e) {
             return fromProvider();
         }
     }
@@ -27,9 +27,8 @@ public final class Md5 {
     private static MessageDigest fromProvider() {
         try {
             return MessageDigest.getInstance("MD5");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException(
-                    "MD5 is unavailable, although every Java platform must provide it", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("MD5 is unavailable, although every Java platform must provide it", e);
         }
     }
 }

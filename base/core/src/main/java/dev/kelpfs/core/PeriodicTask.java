@@ -86,7 +86,7 @@ public final class PeriodicTask implements AutoCloseable {
         try {
             if (runsImmediately) runOnce();
             while (delay()) runOnce();
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -111,12 +111,12 @@ public final class PeriodicTask implements AutoCloseable {
         try {
             action.run();
             isFailing = false;
-        } catch (IOException failed) {
-            if (shouldLogFailure()) LOG.error("{} failed, will retry: {}", description, failed.getMessage());
-        } catch (RuntimeException | Error bug) {
+        } catch (IOException e) {
+            if (shouldLogFailure()) LOG.error("{} failed, will retry: {}", description, e.getMessage());
+        } catch (RuntimeException | Error e) {
             // Catch Errors too: a stack overflow on one pathological directory, for example, must not kill the task
             // permanently.
-            if (shouldLogFailure()) LOG.error("{} failed, will retry", description, bug);
+            if (shouldLogFailure()) LOG.error("{} failed, will retry", description, e);
         }
     }
 
@@ -148,7 +148,7 @@ public final class PeriodicTask implements AutoCloseable {
         try {
             thread.join(STOP_TIMEOUT.toMillis());
             if (thread.isAlive()) LOG.warn("{} did not stop in time", description);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -124,12 +124,11 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
         return host.indexOf(':') >= 0 ? "[" + host + "]" : host;
     }
 
-    private static int port(String digits, String whole) {
+    private static int port(String digits, String address) {
         try {
             return Integer.parseInt(digits);
-        } catch (NumberFormatException notANumber) {
-            throw new IllegalArgumentException(
-                    "invalid port \"" + digits + "\" in address \"" + whole + "\"", notANumber);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("invalid port \"" + digits + "\" in address \"" + address + "\"", e);
         }
     }
 

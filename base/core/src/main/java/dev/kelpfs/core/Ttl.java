@@ -66,9 +66,9 @@ public record Ttl(int count, Unit unit) {
         try {
             if (digits.isEmpty() || digits.charAt(0) == '+') throw new NumberFormatException(digits);
             count = Long.parseLong(digits);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    "ttl must be a number followed by one of m h d w M y (3m, 7d), got \"" + text + "\"", notANumber);
+                    "ttl must be a number followed by one of m h d w M y (3m, 7d), got \"" + text + "\"", e);
         }
         Unit unit = bare ? Unit.MINUTE : unitOf(last, text);
         if (count < 0) throw new IllegalArgumentException("ttl must not be negative, got \"" + text + "\"");

@@ -21,8 +21,8 @@ public record VolumeId(int bits) implements Comparable<VolumeId> {
             throw new IllegalArgumentException("volume id must be decimal digits, got \"" + text + "\"");
         try {
             return new VolumeId((int) Long.parseUnsignedLong(text));
-        } catch (NumberFormatException tooLong) {
-            throw new IllegalArgumentException("volume id does not fit in 64 bits: " + text, tooLong);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("volume id does not fit in 64 bits: " + text, e);
         }
     }
 

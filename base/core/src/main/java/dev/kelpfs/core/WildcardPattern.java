@@ -10,27 +10,27 @@ public record WildcardPattern(String pattern) {
 
     /** Returns whether the entire text matches. */
     public boolean matches(String text) {
-        int at = 0;
+        int patternPos = 0;
         int star = NONE;
-        int starredUpTo = 0;
-        int in = 0;
-        while (in < text.length()) {
-            char wanted = at < pattern.length() ? pattern.charAt(at) : 0;
-            if (at < pattern.length() && wanted == '*') {
-                star = at++;
-                starredUpTo = in;
-            } else if (at < pattern.length() && (wanted == '?' || wanted == text.charAt(in))) {
-                at++;
-                in++;
+        int starMatchEnd = 0;
+        int textPos = 0;
+        while (textPos < text.length()) {
+            char expected = patternPos < pattern.length() ? pattern.charAt(patternPos) : 0;
+            if (patternPos < pattern.length() && expected == '*') {
+                star = patternPos++;
+                starMatchEnd = textPos;
+            } else if (patternPos < pattern.length() && (expected == '?' || expected == text.charAt(textPos))) {
+                patternPos++;
+                textPos++;
             } else if (star != NONE) {
                 // Backtrack: let the last star consume one more character.
-                at = star + 1;
-                in = ++starredUpTo;
+                patternPos = star + 1;
+                textPos = ++starMatchEnd;
             } else {
                 return false;
             }
         }
-        while (at < pattern.length() && pattern.charAt(at) == '*') at++;
-        return at == pattern.length();
+        while (patternPos < pattern.length() && pattern.charAt(patternPos) == '*') patternPos++;
+        return patternPos == pattern.length();
     }
 }

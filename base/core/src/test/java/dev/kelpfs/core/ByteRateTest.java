@@ -31,13 +31,13 @@ class ByteRateTest {
     @Test
     void waitsForEarlierBytes() throws InterruptedException {
         ByteRate rate = new ByteRate(1000, time);
-        rate.take(2000);
+        rate.acquire(2000);
         assertThat(time.nanos()).isZero();
-        rate.take(500);
+        rate.acquire(500);
         assertThat(Duration.ofNanos(time.nanos())).isEqualTo(Duration.ofSeconds(2));
         time.sleep(Duration.ofMinutes(1));
         long before = time.nanos();
-        rate.take(500);
+        rate.acquire(500);
         assertThat(time.nanos()).isEqualTo(before);
     }
 

@@ -109,7 +109,7 @@ class PeriodicTaskTest {
                     running.countDown();
                     try {
                         new CountDownLatch(1).await();
-                    } catch (InterruptedException hidden) {
+                    } catch (InterruptedException e) {
                         // Swallow the interrupt, as a library might.
                     }
                 })

@@ -256,7 +256,7 @@ public abstract class DiskContract extends DiskFileContract {
                                     taken.add(lock);
                                 }
                                 return true;
-                            } catch (LockHeldException other) {
+                            } catch (LockHeldException e) {
                                 return false;
                             }
                         })

@@ -42,8 +42,8 @@ final class ArgumentScanner {
             String text = equals >= 0 ? body.substring(equals + 1) : valueAfter(flag);
             try {
                 flag.type().check(text);
-            } catch (BadValueException bad) {
-                throw InvalidFlagException.badValue(flag, text, bad);
+            } catch (BadValueException e) {
+                throw InvalidFlagException.badValue(flag, text, e);
             }
             values.put(name, new Value(text, Origin.COMMAND_LINE));
         }

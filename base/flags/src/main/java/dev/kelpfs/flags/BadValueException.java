@@ -11,7 +11,7 @@ final class BadValueException extends Exception {
         super(reason);
     }
 
-    static BadValueException unreadable() {
+    static BadValueException parseError() {
         return new BadValueException("parse error");
     }
 

@@ -49,8 +49,8 @@ public final class CommandLine {
                     file -> values.putIfAbsent(FlagTable.OPTIONS, new Value(file, Origin.COMMAND_LINE)));
             addOptionsFile(values);
             return new ParseResult.Parsed(new FlagValues(table, values), scan.positionals());
-        } catch (InvalidFlagException invalid) {
-            return new ParseResult.Rejected(invalid.lines());
+        } catch (InvalidFlagException e) {
+            return new ParseResult.Rejected(e.lines());
         }
     }
 
@@ -74,8 +74,8 @@ public final class CommandLine {
             if (text == null || values.containsKey(flag.name())) continue;
             try {
                 flag.type().check(text);
-            } catch (BadValueException bad) {
-                throw InvalidFlagException.badVariable(flag, text, bad, table.variable(flag));
+            } catch (BadValueException e) {
+                throw InvalidFlagException.badVariable(flag, text, e, table.variable(flag));
             }
             values.put(flag.name(), new Value(text, Origin.ENVIRONMENT));
         }
@@ -92,8 +92,8 @@ public final class CommandLine {
             String text = line.value().orElse(flag.isSwitch() ? "true" : "");
             try {
                 flag.type().check(text);
-            } catch (BadValueException bad) {
-                throw InvalidFlagException.badOption(flag, text, bad);
+            } catch (BadValueException e) {
+                throw InvalidFlagException.badOption(flag, text, e);
             }
             fromFile.put(flag.name(), new Value(text, Origin.OPTIONS_FILE));
         }
@@ -104,8 +104,8 @@ public final class CommandLine {
         try {
             return files.read(LocalPath.of(file))
                     .orElseThrow(() -> InvalidFlagException.noOptionsFile(file, "no such file"));
-        } catch (IOException unreadable) {
-            throw InvalidFlagException.noOptionsFile(file, String.valueOf(unreadable.getMessage()));
+        } catch (IOException e) {
+            throw InvalidFlagException.noOptionsFile(file, String.valueOf(e.getMessage()));
         }
     }
 }

@@ -14,9 +14,9 @@ public record Flag(
     public Flag {
         try {
             type.check(defaultText);
-        } catch (BadValueException invalid) {
+        } catch (BadValueException e) {
             throw new IllegalArgumentException(
-                    "default \"" + defaultText + "\" for -" + name + " is not a valid " + type, invalid);
+                    "default \"" + defaultText + "\" for -" + name + " is not a valid " + type, e);
         }
     }
 

@@ -45,14 +45,14 @@ public enum FlagType {
     static boolean toBoolean(String text) throws BadValueException {
         if (TRUE.contains(text)) return true;
         if (FALSE.contains(text)) return false;
-        throw BadValueException.unreadable();
+        throw BadValueException.parseError();
     }
 
     private static void checkDuration(String text) throws BadValueException {
         try {
             DurationText.parse(text);
-        } catch (IllegalArgumentException notADuration) {
-            throw BadValueException.unreadable();
+        } catch (IllegalArgumentException e) {
+            throw BadValueException.parseError();
         }
     }
 }

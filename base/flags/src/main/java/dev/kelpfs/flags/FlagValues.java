@@ -24,11 +24,11 @@ public final class FlagValues {
     record Value(String text, Origin origin) {}
 
     private final FlagTable table;
-    private final Map<String, Value> given;
+    private final Map<String, Value> explicitValues;
 
-    FlagValues(FlagTable table, Map<String, Value> given) {
+    FlagValues(FlagTable table, Map<String, Value> explicitValues) {
         this.table = table;
-        this.given = Map.copyOf(given);
+        this.explicitValues = Map.copyOf(explicitValues);
     }
 
     /** Returns the default values of all flags. */
@@ -43,7 +43,7 @@ public final class FlagValues {
      * @throws IllegalArgumentException if a flag is unknown or a value is invalid for its type
      */
     public FlagValues withDefaults(Map<String, String> texts) {
-        return new FlagValues(table.withDefaults(texts), given);
+        return new FlagValues(table.withDefaults(texts), explicitValues);
     }
 
     public String text(String name) {
@@ -53,16 +53,16 @@ public final class FlagValues {
     public boolean isOn(String name) {
         try {
             return FlagType.toBoolean(valueOf(name, FlagType.SWITCH));
-        } catch (BadValueException unchecked) {
-            throw new IllegalStateException(unchecked);
+        } catch (BadValueException e) {
+            throw new IllegalStateException(e);
         }
     }
 
     public long integer(String name) {
         try {
             return NumberText.signed(valueOf(name, FlagType.INTEGER));
-        } catch (BadValueException unchecked) {
-            throw new IllegalStateException(unchecked);
+        } catch (BadValueException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -70,16 +70,16 @@ public final class FlagValues {
     public long unsigned(String name) {
         try {
             return NumberText.unsigned(valueOf(name, FlagType.UNSIGNED));
-        } catch (BadValueException unchecked) {
-            throw new IllegalStateException(unchecked);
+        } catch (BadValueException e) {
+            throw new IllegalStateException(e);
         }
     }
 
     public double decimal(String name) {
         try {
             return NumberText.decimal(valueOf(name, FlagType.DECIMAL));
-        } catch (BadValueException unchecked) {
-            throw new IllegalStateException(unchecked);
+        } catch (BadValueException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -88,12 +88,12 @@ public final class FlagValues {
     }
 
     public Origin origin(String name) {
-        Value value = given.get(name);
+        Value value = explicitValues.get(name);
         return value == null ? Origin.DEFAULT : value.origin();
     }
 
     /** Returns whether the flag was set explicitly, even if to its default. */
-    public boolean isGiven(String name) {
+    public boolean isExplicitlySet(String name) {
         return origin(name) != Origin.DEFAULT;
     }
 
@@ -101,7 +101,7 @@ public final class FlagValues {
     public List<Flag> changed() {
         List<Flag> changed = new ArrayList<>();
         for (Flag flag : table.flags()) {
-            Value value = given.get(flag.name());
+            Value value = explicitValues.get(flag.name());
             if (value != null && !value.text().equals(flag.defaultText()) && !sameSwitch(flag, value))
                 changed.add(flag);
         }
@@ -109,26 +109,27 @@ public final class FlagValues {
     }
 
     /** Returns all flags sorted by name, with secrets redacted for display to other users. */
-    public List<ShownFlag> shown() {
-        List<ShownFlag> shown = new ArrayList<>();
+    public List<DisplayedFlag> displayValues() {
+        List<DisplayedFlag> displayValues = new ArrayList<>();
         for (Flag flag : table.flags()) {
-            Value value = given.get(flag.name());
+            Value value = explicitValues.get(flag.name());
             String text = value == null || sameSwitch(flag, value) ? flag.defaultText() : value.text();
             boolean isHidden = value != null
                     && !text.isEmpty()
                     && (flag.secrecy() == FlagSecrecy.SECRET
                             || CREDENTIALS.matcher(text).find());
-            shown.add(new ShownFlag(flag.name(), isHidden ? "set" : text, flag.defaultText(), origin(flag.name())));
+            displayValues.add(
+                    new DisplayedFlag(flag.name(), isHidden ? "set" : text, flag.defaultText(), origin(flag.name())));
         }
-        return shown;
+        return displayValues;
     }
 
     private static boolean sameSwitch(Flag flag, Value value) {
         if (!flag.isSwitch()) return false;
         try {
             return FlagType.toBoolean(flag.defaultText()) == FlagType.toBoolean(value.text());
-        } catch (BadValueException unchecked) {
-            throw new IllegalStateException(unchecked);
+        } catch (BadValueException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -137,7 +138,7 @@ public final class FlagValues {
                 table.find(name).orElseThrow(() -> new IllegalArgumentException("no flag -" + name + " in this table"));
         if (flag.type() != type)
             throw new IllegalArgumentException("-" + name + " is a " + flag.type() + ", not a " + type);
-        Value value = given.get(name);
+        Value value = explicitValues.get(name);
         return value == null ? flag.defaultText() : value.text();
     }
 }

@@ -31,12 +31,12 @@ final class NumberText {
         String digits = withoutUnderscores(text);
         boolean blanks = digits.isBlank() || !digits.equals(digits.strip());
         boolean javaOnlySyntax = blanks || "dDfF".indexOf(digits.charAt(digits.length() - 1)) >= 0;
-        if (javaOnlySyntax) throw BadValueException.unreadable();
+        if (javaOnlySyntax) throw BadValueException.parseError();
         double value;
         try {
             value = Double.parseDouble(digits);
-        } catch (NumberFormatException notANumber) {
-            throw BadValueException.unreadable();
+        } catch (NumberFormatException e) {
+            throw BadValueException.parseError();
         }
         boolean isExplicitInfinity = digits.endsWith("Infinity");
         if (Double.isInfinite(value) && !isExplicitInfinity) throw BadValueException.outOfRange();
@@ -55,18 +55,18 @@ final class NumberText {
         }
         String plain = withoutUnderscores(digits);
         boolean secondSign = plain.startsWith("-") || plain.startsWith("+");
-        if (plain.isEmpty() || secondSign) throw BadValueException.unreadable();
+        if (plain.isEmpty() || secondSign) throw BadValueException.parseError();
         try {
             return new BigInteger(plain, radix);
-        } catch (NumberFormatException notANumber) {
-            throw BadValueException.unreadable();
+        } catch (NumberFormatException e) {
+            throw BadValueException.parseError();
         }
     }
 
     private static String withoutUnderscores(String digits) throws BadValueException {
         if (digits.indexOf('_') < 0) return digits;
         boolean misplaced = digits.startsWith("_") || digits.endsWith("_") || digits.contains("__");
-        if (misplaced) throw BadValueException.unreadable();
+        if (misplaced) throw BadValueException.parseError();
         return digits.replace("_", "");
     }
 }

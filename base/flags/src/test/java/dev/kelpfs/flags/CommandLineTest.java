@@ -169,7 +169,7 @@ class CommandLineTest {
     void acceptsEmptyStringValue() {
         ParseResult.Parsed line = parsed("-dir=", "-volumeId", "");
         assertThat(line.values().text("dir")).isEmpty();
-        assertThat(line.values().isGiven("dir")).isTrue();
+        assertThat(line.values().isExplicitlySet("dir")).isTrue();
         assertThat(line.positionals()).isEmpty();
     }
 
@@ -235,7 +235,7 @@ class CommandLineTest {
                 .isEqualTo(1);
         assertThat(rejection(read(Map.of("PORT", ""), "")))
                 .isEqualTo("invalid value \"\" for environment variable port: parse error");
-        assertThat(accepted(read(Map.of("DIR", ""), "")).values().isGiven("dir"))
+        assertThat(accepted(read(Map.of("DIR", ""), "")).values().isExplicitlySet("dir"))
                 .isTrue();
     }
 
@@ -259,7 +259,7 @@ class CommandLineTest {
         assertThat(values.decimal("share")).isEqualTo(0.7);
         assertThat(values.isOn("on")).isTrue();
         assertThat(values.text("dir")).isEqualTo("= \"x\" # not a comment");
-        assertThat(values.isGiven("wait"))
+        assertThat(values.isExplicitlySet("wait"))
                 .as("a second dash makes the key unknown")
                 .isFalse();
     }

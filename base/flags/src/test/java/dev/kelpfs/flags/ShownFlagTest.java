@@ -20,12 +20,12 @@ class ShownFlagTest {
                 Flag.integer("port", 80, "")));
         ParseResult read = new CommandLine(table, Map.of("PORT", "81"), path -> Optional.empty())
                 .read(List.of("-password=x", "-queue=amqp://me:x@host/", "-on=1"));
-        assertThat(((ParseResult.Parsed) read).values().shown())
+        assertThat(((ParseResult.Parsed) read).values().displayValues())
                 .containsExactly(
-                        new ShownFlag("on", "true", "true", Origin.COMMAND_LINE),
-                        new ShownFlag("other", "", "", Origin.DEFAULT),
-                        new ShownFlag("password", "set", "", Origin.COMMAND_LINE),
-                        new ShownFlag("port", "81", "80", Origin.ENVIRONMENT),
-                        new ShownFlag("queue", "set", "", Origin.COMMAND_LINE));
+                        new DisplayedFlag("on", "true", "true", Origin.COMMAND_LINE),
+                        new DisplayedFlag("other", "", "", Origin.DEFAULT),
+                        new DisplayedFlag("password", "set", "", Origin.COMMAND_LINE),
+                        new DisplayedFlag("port", "81", "80", Origin.ENVIRONMENT),
+                        new DisplayedFlag("queue", "set", "", Origin.COMMAND_LINE));
     }
 }

@@ -168,7 +168,7 @@ public final class BodyQueue implements BodyReader {
             }
             try {
                 changed.await();
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted while waiting for a body");
             }

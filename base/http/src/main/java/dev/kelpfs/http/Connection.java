@@ -192,10 +192,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /** Buffers the whole body and passes it to {@code callback}; see {@link Exchange#collect}. */
-    void collect(HttpExchange exchange, int maxBytes, Consumer<ByteBuf> then) {
+    void collect(HttpExchange exchange, int maxBytes, Consumer<ByteBuf> callback) {
         if (current != exchange) return;
         if (body.isComplete()) {
-            handOver(exchange, then);
+            handOver(exchange, callback);
         } else if (!body.isUndecided()) {
             throw new IllegalStateException("the request body already has a consumer");
         } else if (body.declaredBytes() > maxBytes) {
@@ -204,7 +204,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                     "request body of " + body.declaredBytes() + " bytes exceeds this endpoint's limit of " + maxBytes
                             + " bytes"));
         } else {
-            body.collect(maxBytes, then);
+            body.collect(maxBytes, callback);
             sendContinue();
             resume();
         }
@@ -221,14 +221,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 serverContext.runtime().requestWindows(),
                 () -> onLoop(exchange, () -> {
                     sendContinue();
-                    moreBody();
+                    resumeBody();
                 }),
-                () -> onLoop(exchange, this::moreBody));
+                () -> onLoop(exchange, this::resumeBody));
         exchange.request().setBody(queue);
         body.stream(queue);
     }
 
-    private void moreBody() {
+    private void resumeBody() {
         body.queueHasSpace();
         resume();
     }
@@ -241,20 +241,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
         try {
             writer.write(exchange, response);
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException e) {
             // Part of the response may already have been sent, so the connection must be closed.
             LOG.error(
                     "failed to write the response to {} {}",
                     exchange.request().method(),
                     exchange.request().rawPath(),
-                    bug);
+                    e);
             exchange.drop(response);
             closeNow();
         }
     }
 
     boolean mayKeepAlive(HttpExchange exchange, Response response) {
-        return exchange.isKeepAliveWanted()
+        return exchange.isKeepAliveRequested()
                 && !response.isClosing()
                 && !serverContext.isDraining()
                 && !continuePending
@@ -347,9 +347,9 @@ final class Connection extends ChannelInboundHandlerAdapter {
             body.begin(length);
             Request request = new Request(head, target, length, context.channel());
             exchange = new HttpExchange(this, request, HttpUtil.isKeepAlive(head), serverContext.nowForObserver());
-        } catch (HttpException bad) {
+        } catch (HttpException e) {
             ReferenceCountUtil.release(head);
-            reject(bad);
+            reject(e);
             return;
         }
         current = exchange;
@@ -394,19 +394,19 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     private void endBody(HttpExchange exchange) {
-        Consumer<ByteBuf> then = body.end();
-        if (then != null) {
+        Consumer<ByteBuf> callback = body.end();
+        if (callback != null) {
             exchange.keepCollected(body.takeCollected(context.alloc()));
-            handOver(exchange, then);
+            handOver(exchange, callback);
         } else if (responseSent) {
             advance();
         }
     }
 
-    private void handOver(HttpExchange exchange, Consumer<ByteBuf> then) {
+    private void handOver(HttpExchange exchange, Consumer<ByteBuf> callback) {
         ByteBuf bytes = exchange.collected();
         try {
-            then.accept(bytes == null ? Unpooled.EMPTY_BUFFER : bytes);
+            callback.accept(bytes == null ? Unpooled.EMPTY_BUFFER : bytes);
         } catch (Throwable failure) {
             exchange.failUnlessResponded(failure);
         }
@@ -483,8 +483,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (closing) return;
         closing = true;
         // Closing while the client is still sending would trigger a TCP reset, and the client could lose the response.
-        boolean more = current == null ? decoder.holdsBytes() : !body.isComplete() || body.isBroken();
-        boolean linger = !inputEnded && (more || headRejected);
+        boolean hasUnreadInput = current == null ? decoder.holdsBytes() : !body.isComplete() || body.isBroken();
+        boolean linger = !inputEnded && (hasUnreadInput || headRejected);
         HttpExchange exchange = current;
         current = null;
         body.releaseTargets();
@@ -520,8 +520,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
             loop().execute(() -> {
                 if (current == exchange) task.run();
             });
-        } catch (RejectedExecutionException stopped) {
-            LOG.debug("the event loop has already stopped", stopped);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the event loop has already stopped", e);
         }
     }
 }

@@ -28,7 +28,7 @@ public interface ErrorResponses {
     /** Returns the status of an {@link HttpException} or {@link RequestBodyException}, or 500 for any other failure. */
     static int statusOf(Throwable failure) {
         return switch (failure) {
-            case HttpException known -> known.status();
+            case HttpException httpError -> httpError.status();
             case RequestBodyException body -> body.status();
             default -> 500;
         };
@@ -37,7 +37,7 @@ public interface ErrorResponses {
     /** Returns the client-facing message. Unexpected failures reveal no internal details. */
     static String messageOf(Throwable failure) {
         return switch (failure) {
-            case HttpException known -> known.reason();
+            case HttpException httpError -> httpError.reason();
             case RequestBodyException body -> String.valueOf(body.getMessage());
             default -> "internal error; see the server log for details";
         };

@@ -23,7 +23,7 @@ public interface Exchange {
      * keep it longer. A body larger than {@code maxBytes} yields 413, and the callback is never invoked for a truncated
      * body. Exceptions from the callback are handled by the {@link ErrorResponses}.
      */
-    void collect(int maxBytes, Consumer<ByteBuf> then);
+    void collect(int maxBytes, Consumer<ByteBuf> callback);
 
     /**
      * Schedules {@code work} on this connection's event loop, after pending tasks. Use it to retry when a resource is

@@ -59,7 +59,7 @@ public final class HttpDates {
                             number(text, 20, 22),
                             number(text, 23, 25))
                     .toInstant(ZoneOffset.UTC));
-        } catch (DateTimeException noSuchDate) {
+        } catch (DateTimeException e) {
             return Optional.empty();
         }
     }

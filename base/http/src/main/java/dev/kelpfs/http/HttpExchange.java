@@ -20,17 +20,17 @@ final class HttpExchange implements Exchange {
     private final Connection connection;
     private final Request request;
     private final long startNanos;
-    private final boolean keepAliveWanted;
+    private final boolean keepAliveRequested;
     private final AtomicBoolean replied = new AtomicBoolean();
     // These fields are confined to the event loop. The one exception is that another thread may release the collected
     // body after the loop has stopped.
     private @Nullable ByteBuf collected;
     private @Nullable StreamedResponse stream;
 
-    HttpExchange(Connection connection, Request request, boolean keepAliveWanted, long startNanos) {
+    HttpExchange(Connection connection, Request request, boolean keepAliveRequested, long startNanos) {
         this.connection = connection;
         this.request = request;
-        this.keepAliveWanted = keepAliveWanted;
+        this.keepAliveRequested = keepAliveRequested;
         this.startNanos = startNanos;
     }
 
@@ -51,13 +51,13 @@ final class HttpExchange implements Exchange {
 
     @Override
     public boolean shouldStreamRequest() {
-        return IncomingBody.counts(request.contentLength())
+        return IncomingBody.isChargedToBudget(request.contentLength())
                 && connection.serverContext().runtime().collectedBodies().isExceeded();
     }
 
     @Override
-    public void collect(int maxBytes, Consumer<ByteBuf> then) {
-        connection.collect(this, maxBytes, then);
+    public void collect(int maxBytes, Consumer<ByteBuf> callback) {
+        connection.collect(this, maxBytes, callback);
     }
 
     @Override
@@ -127,7 +127,7 @@ final class HttpExchange implements Exchange {
         }
         try {
             connection.loop().execute(() -> connection.send(this, response));
-        } catch (RejectedExecutionException stopped) {
+        } catch (RejectedExecutionException e) {
             drop(response);
         }
     }
@@ -136,8 +136,8 @@ final class HttpExchange implements Exchange {
         Response response;
         try {
             response = connection.serverContext().options().errors().responseTo(request, failure);
-        } catch (RuntimeException broken) {
-            LOG.error("{} {}: failed to create the error response", request.method(), request.rawPath(), broken);
+        } catch (RuntimeException e) {
+            LOG.error("{} {}: failed to create the error response", request.method(), request.rawPath(), e);
             response = Response.error(FIRST_SERVER_ERROR, "internal error");
         }
         if (response.status() >= FIRST_SERVER_ERROR && !(failure instanceof HttpException)) {
@@ -146,8 +146,8 @@ final class HttpExchange implements Exchange {
         return response;
     }
 
-    boolean isKeepAliveWanted() {
-        return keepAliveWanted;
+    boolean isKeepAliveRequested() {
+        return keepAliveRequested;
     }
 
     boolean isHead() {
@@ -197,7 +197,7 @@ final class HttpExchange implements Exchange {
     private void start(Executor executor, Runnable work) {
         try {
             executor.execute(work);
-        } catch (RejectedExecutionException busy) {
+        } catch (RejectedExecutionException e) {
             fail(new HttpException(503, "too many queued requests; try again shortly"));
         }
     }

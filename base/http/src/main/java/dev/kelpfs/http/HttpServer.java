@@ -52,9 +52,9 @@ public final class HttpServer implements AutoCloseable {
         List<Channel> listeners = new ArrayList<>();
         try {
             bindAll(serverContext, listeners);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             new HttpServer(serverContext, listeners).close();
-            throw failed;
+            throw e;
         }
         return new HttpServer(serverContext, new CopyOnWriteArrayList<>(listeners));
     }
@@ -71,9 +71,9 @@ public final class HttpServer implements AutoCloseable {
         HttpServer server = new HttpServer(serverContext, new CopyOnWriteArrayList<>());
         try {
             server.listen(socket);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             server.close();
-            throw failed;
+            throw e;
         }
         return server;
     }
@@ -139,7 +139,7 @@ public final class HttpServer implements AutoCloseable {
             if (bound.isSuccess()) {
                 listeners.add(bound.channel());
                 if (port == 0) port = portOf(bound.channel());
-            } else if (isAbsent(bound.cause())) {
+            } else if (isAddressUnavailable(bound.cause())) {
                 skipped.add(bindFailure(address, bound.cause()));
             } else {
                 throw bindFailure(address, bound.cause());
@@ -188,7 +188,7 @@ public final class HttpServer implements AutoCloseable {
         channel.pipeline().addLast(connection.decoder(), connection);
     }
 
-    private static boolean isAbsent(Throwable cause) {
+    private static boolean isAddressUnavailable(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         return message.contains("Cannot assign requested address")
                 || message.contains("Can't assign requested address")
@@ -199,7 +199,7 @@ public final class HttpServer implements AutoCloseable {
 
     private static IOException bindFailure(InetSocketAddress address, Throwable cause) {
         String where = address.getHostString() + ":" + address.getPort();
-        String advice = isAbsent(cause)
+        String advice = isAddressUnavailable(cause)
                 ? ": this host has no such address; choose a different -ip or -ip.bind"
                 : ": another server may be using the port; stop it or choose a different -port";
         BindException named =

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Receives the body of the current request and passes it to its reader. Confined to the event loop. */
 final class IncomingBody {
     private static final int INITIAL_BUFFER_BYTES = 16 << 10;
-    private static final int UNCOUNTED_BYTES = 4 << 10;
+    private static final int MAX_UNCHARGED_BYTES = 4 << 10;
 
     private enum Mode {
         /** The whole body was received, or there is none. */
@@ -32,7 +32,7 @@ final class IncomingBody {
     private @Nullable BodyQueue queue;
     private boolean queueFull;
     /** Bytes charged to the collected-body budget for this body. */
-    private int countedBytes;
+    private int chargedBytes;
 
     /**
      * Creates a receiver.
@@ -88,27 +88,27 @@ final class IncomingBody {
         return declaredBytes;
     }
 
-    void collect(int maxBytes, Consumer<ByteBuf> then) {
+    void collect(int maxBytes, Consumer<ByteBuf> callback) {
         mode = Mode.COLLECTING;
-        if (counts(declaredBytes)) {
-            countedBytes = declaredBytes < 0 ? maxBytes : (int) declaredBytes;
-            collecting.acquired(countedBytes);
+        if (isChargedToBudget(declaredBytes)) {
+            chargedBytes = declaredBytes < 0 ? maxBytes : (int) declaredBytes;
+            collecting.acquired(chargedBytes);
         }
         maxCollectBytes = maxBytes;
-        whenCollected = then;
+        whenCollected = callback;
     }
 
     /**
      * Returns whether a body of this length is charged to the memory budget. Small bodies are exempt, because they use
      * little more memory than the connection itself.
      */
-    static boolean counts(long declaredBytes) {
-        return declaredBytes < 0 || declaredBytes > UNCOUNTED_BYTES;
+    static boolean isChargedToBudget(long declaredBytes) {
+        return declaredBytes < 0 || declaredBytes > MAX_UNCHARGED_BYTES;
     }
 
     private void stopCollecting() {
-        if (countedBytes > 0) collecting.released(countedBytes);
-        countedBytes = 0;
+        if (chargedBytes > 0) collecting.released(chargedBytes);
+        chargedBytes = 0;
     }
 
     void stream(BodyQueue target) {
@@ -163,13 +163,13 @@ final class IncomingBody {
      */
     @Nullable
     Consumer<ByteBuf> end() {
-        Mode was = mode;
+        Mode previousMode = mode;
         mode = Mode.COMPLETE;
         stopCollecting();
-        if (was == Mode.STREAMING && queue != null) queue.complete();
-        Consumer<ByteBuf> then = was == Mode.COLLECTING ? whenCollected : null;
+        if (previousMode == Mode.STREAMING && queue != null) queue.complete();
+        Consumer<ByteBuf> callback = previousMode == Mode.COLLECTING ? whenCollected : null;
         whenCollected = null;
-        return then;
+        return callback;
     }
 
     /** Returns the collected bytes, transferring ownership to the caller. The buffer is empty if none were received. */
@@ -211,17 +211,17 @@ final class IncomingBody {
     }
 
     private void gather(ByteBuf piece, ByteBufAllocator allocator) {
-        boolean whole = collected == null && declaredBytes == piece.readableBytes();
-        if (whole) {
+        boolean isEntireBody = collected == null && declaredBytes == piece.readableBytes();
+        if (isEntireBody) {
             collected = piece;
             return;
         }
         if (collected == null) {
             // Grow the buffer as bytes arrive, so that a client cannot tie up memory just by declaring a large
             // Content-Length.
-            int likely =
+            int initialCapacity =
                     declaredBytes < 0 ? piece.readableBytes() : (int) Math.min(declaredBytes, INITIAL_BUFFER_BYTES);
-            collected = allocator.buffer(likely, maxCollectBytes);
+            collected = allocator.buffer(initialCapacity, maxCollectBytes);
         }
         collected.writeBytes(piece);
         piece.release();

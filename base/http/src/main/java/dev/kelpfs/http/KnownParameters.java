@@ -15,11 +15,11 @@ import java.util.Set;
  */
 public final class KnownParameters {
     private final Set<String> names;
-    private final Map<String, String> nameByLetters = new HashMap<>();
+    private final Map<String, String> nameByNormalizedName = new HashMap<>();
 
     private KnownParameters(List<String> names) {
         this.names = Set.copyOf(names);
-        for (String name : names) nameByLetters.put(letters(name), name);
+        for (String name : names) nameByNormalizedName.put(letters(name), name);
     }
 
     /**
@@ -55,7 +55,7 @@ public final class KnownParameters {
     public Optional<String> fault(Collection<String> given) {
         for (String text : given) {
             if (names.contains(text)) continue;
-            String name = nameByLetters.get(letters(text));
+            String name = nameByNormalizedName.get(letters(text));
             if (name != null) return Optional.of("parameter " + text + " has no effect; use " + name);
         }
         return Optional.empty();

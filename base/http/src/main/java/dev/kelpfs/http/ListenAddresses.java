@@ -28,10 +28,10 @@ public final class ListenAddresses {
         InetAddress[] found;
         try {
             found = InetAddress.getAllByName(withoutBrackets);
-        } catch (UnknownHostException unknown) {
+        } catch (UnknownHostException e) {
             UnknownHostException named = new UnknownHostException("cannot listen on \"" + withoutBrackets
                     + "\": the host name does not resolve; choose a different -ip or -ip.bind");
-            named.initCause(unknown);
+            named.initCause(e);
             throw named;
         }
         return Arrays.stream(found)

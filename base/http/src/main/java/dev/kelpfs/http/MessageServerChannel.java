@@ -136,8 +136,8 @@ final class MessageServerChannel extends MessageChannel {
         public void later(Runnable work) {
             try {
                 channel().eventLoop().execute(work);
-            } catch (RejectedExecutionException stopped) {
-                LOG.debug("the event loop has already stopped", stopped);
+            } catch (RejectedExecutionException e) {
+                LOG.debug("the event loop has already stopped", e);
             }
         }
 

@@ -67,12 +67,12 @@ public final class Request {
 
     /** Returns the query parameters. */
     public Query query() {
-        Query known = query;
-        if (known == null) {
-            known = Query.parse(target.rawQuery());
-            query = known;
+        Query parsed = query;
+        if (parsed == null) {
+            parsed = Query.parse(target.rawQuery());
+            query = parsed;
         }
-        return known;
+        return parsed;
     }
 
     /** Returns the first decoded value of a query parameter. */

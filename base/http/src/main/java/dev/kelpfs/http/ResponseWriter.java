@@ -40,7 +40,7 @@ final class ResponseWriter {
                         .runtime()
                         .handlers()
                         .execute(new StreamedResponse(connection, exchange, response, body));
-            } catch (RejectedExecutionException stopped) {
+            } catch (RejectedExecutionException e) {
                 connection.closeNow();
             }
             return;
@@ -50,14 +50,14 @@ final class ResponseWriter {
         boolean bodyAllowed = allowsBody(response.status());
         switch (response.takeBody()) {
             case ResponseBody.Empty() -> {
-                long given = exchange.isHead() ? response.headLengthOrUnset() : Response.UNSET;
-                writeHead(exchange, response, keepAlive, bodyAllowed ? Math.max(0, given) : NO_LENGTH);
+                long declaredLength = exchange.isHead() ? response.headLengthOrUnset() : Response.UNSET;
+                writeHead(exchange, response, keepAlive, bodyAllowed ? Math.max(0, declaredLength) : NO_LENGTH);
             }
             case ResponseBody.Stream(long length, BodyWriter _) ->
                 writeHead(exchange, response, keepAlive, bodyAllowed && length >= 0 ? length : NO_LENGTH);
             case ResponseBody.Bytes(ByteBuf bytes) -> {
                 if (sendsBody(exchange, response)) {
-                    writeWhole(exchange, response, keepAlive, bytes);
+                    writeInMemory(exchange, response, keepAlive, bytes);
                 } else {
                     long length = bytes.readableBytes();
                     bytes.release();
@@ -83,12 +83,13 @@ final class ResponseWriter {
         exchange.setStream(stream);
         Response response = stream.response();
         connection.serverContext().options().observer().responding(exchange.request(), response);
-        boolean known = stream.body().length() >= 0;
-        boolean chunked = !known && !isHttp10(exchange);
+        boolean hasKnownLength = stream.body().length() >= 0;
+        boolean chunked = !hasKnownLength && !isHttp10(exchange);
         // HTTP/1.0 has no chunked encoding, so closing the connection marks the end of the body.
-        boolean keepAlive = (known || chunked) && connection.mayKeepAlive(exchange, response);
+        boolean keepAlive = (hasKnownLength || chunked) && connection.mayKeepAlive(exchange, response);
         stream.sentHead(chunked, keepAlive);
-        writeHead(exchange, response, keepAlive, known ? stream.body().length() : chunked ? CHUNKS : NO_LENGTH);
+        writeHead(
+                exchange, response, keepAlive, hasKnownLength ? stream.body().length() : chunked ? CHUNKS : NO_LENGTH);
     }
 
     /**
@@ -163,7 +164,7 @@ final class ResponseWriter {
         return mark * 31 + System.identityHashCode(waiting.current()) | 1;
     }
 
-    private void writeWhole(HttpExchange exchange, Response response, boolean keepAlive, ByteBuf bytes) {
+    private void writeInMemory(HttpExchange exchange, Response response, boolean keepAlive, ByteBuf bytes) {
         int length = bytes.readableBytes();
         encodeHead(exchange, response, keepAlive, length);
         ResponseHeadEncoder head = connection.headEncoder();

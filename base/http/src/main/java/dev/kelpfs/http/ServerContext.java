@@ -150,12 +150,12 @@ final class ServerContext {
     }
 
     private boolean awaitNoConnections(Duration timeout) {
-        long left = timeout.toNanos();
+        long remainingNanos = timeout.toNanos();
         lock.lock();
         try {
-            while (connections > 0 && left > 0) left = connectionClosed.awaitNanos(left);
+            while (connections > 0 && remainingNanos > 0) remainingNanos = connectionClosed.awaitNanos(remainingNanos);
             return connections == 0;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         } finally {

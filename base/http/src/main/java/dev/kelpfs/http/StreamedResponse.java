@@ -191,7 +191,7 @@ final class StreamedResponse implements BodySink, Runnable {
         lock.lockInterruptibly();
         try {
             while (!disconnected && inFlightBytes > 0 && inFlightBytes + bytes > window()) windowChanged.await();
-            if (disconnected) throw new ClientGoneException();
+            if (disconnected) throw new ClientDisconnectedException();
             inFlightBytes += bytes;
             budget.acquired(bytes);
         } finally {
@@ -209,7 +209,7 @@ final class StreamedResponse implements BodySink, Runnable {
             exchange.deliver(exchange.errorResponse(failure));
             return;
         }
-        if (!(failure instanceof ClientGoneException)) {
+        if (!(failure instanceof ClientDisconnectedException)) {
             LOG.warn(
                     "{} {}: response truncated because the handler failed",
                     exchange.request().method(),
@@ -221,24 +221,24 @@ final class StreamedResponse implements BodySink, Runnable {
                 connection.closeNow();
                 exchange.releaseCollected();
             });
-        } catch (RejectedExecutionException stopped) {
-            LOG.debug("the event loop has already stopped", stopped);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the event loop has already stopped", e);
         }
     }
 
     private void onLoop(Runnable task) throws IOException {
         try {
             connection.loop().execute(task);
-        } catch (RejectedExecutionException stopped) {
-            throw new IOException("the server has stopped", stopped);
+        } catch (RejectedExecutionException e) {
+            throw new IOException("the server has stopped", e);
         }
     }
 
     /** Thrown when the client has closed the connection or stalled for too long. */
-    private static final class ClientGoneException extends IOException {
+    private static final class ClientDisconnectedException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        ClientGoneException() {
+        ClientDisconnectedException() {
             super("the client has disconnected");
         }
     }

@@ -45,19 +45,19 @@ public final class WhiteList {
     }
 
     /** Replaces the entries with those of another list, affecting all users of this instance. */
-    public void replaceBy(WhiteList other) {
+    public void replaceWith(WhiteList other) {
         networks = other.networks;
     }
 
-    public boolean admitsAll() {
+    public boolean allowsAll() {
         return networks.isEmpty();
     }
 
-    public boolean admits(InetAddress peer) {
-        List<Network> admitted = networks;
-        if (admitted.isEmpty()) return true;
+    public boolean allows(InetAddress peer) {
+        List<Network> allowed = networks;
+        if (allowed.isEmpty()) return true;
         byte[] candidate = peer.getAddress();
-        for (Network network : admitted) {
+        for (Network network : allowed) {
             if (network.contains(candidate)) return true;
         }
         return false;
@@ -68,22 +68,22 @@ public final class WhiteList {
         InetAddress address;
         try {
             address = InetAddress.ofLiteral(slash < 0 ? entry : entry.substring(0, slash));
-        } catch (IllegalArgumentException notAnAddress) {
-            throw unreadable(entry, notAnAddress);
+        } catch (IllegalArgumentException e) {
+            throw invalidEntry(entry, e);
         }
         int bits = address.getAddress().length * 8;
         if (slash < 0) return new Network(address.getAddress(), bits);
         int prefix;
         try {
             prefix = Integer.parseInt(entry.substring(slash + 1));
-        } catch (NumberFormatException notANumber) {
-            throw unreadable(entry, notANumber);
+        } catch (NumberFormatException e) {
+            throw invalidEntry(entry, e);
         }
-        if (prefix < 0 || prefix > bits) throw unreadable(entry, null);
+        if (prefix < 0 || prefix > bits) throw invalidEntry(entry, null);
         return new Network(address.getAddress(), prefix);
     }
 
-    private static IllegalArgumentException unreadable(String entry, @Nullable Throwable cause) {
+    private static IllegalArgumentException invalidEntry(String entry, @Nullable Throwable cause) {
         return new IllegalArgumentException(
                 "white list entries must be addresses (10.0.0.7) or networks (10.0.0.0/8), got \"" + entry + "\"",
                 cause);

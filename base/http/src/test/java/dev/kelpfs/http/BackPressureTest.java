@@ -121,9 +121,9 @@ class BackPressureTest {
             try {
                 check(r, content);
                 ends.add("complete");
-            } catch (RequestBodyException broken) {
+            } catch (RequestBodyException e) {
                 ends.add("broken");
-                throw broken;
+                throw e;
             }
             return Response.of(200);
         })))) {
@@ -175,8 +175,8 @@ class BackPressureTest {
                     }
                     try {
                         client.finishSending();
-                    } catch (IOException failed) {
-                        throw new UncheckedIOException(failed);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
                     }
                 });
             }
@@ -275,8 +275,8 @@ class BackPressureTest {
     private static void sendQuietly(RawClient client, byte[] bytes) {
         try {
             client.send(bytes);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

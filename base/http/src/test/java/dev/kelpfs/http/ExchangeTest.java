@@ -107,7 +107,7 @@ class ExchangeTest {
                     x.respond(Response.text(200, "once"));
                     try {
                         x.respond(Response.text(200, "twice"));
-                    } catch (IllegalStateException rejected) {
+                    } catch (IllegalStateException e) {
                         SEEN.add("rejected");
                     }
                 })

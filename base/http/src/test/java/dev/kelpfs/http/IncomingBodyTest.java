@@ -40,8 +40,8 @@ class IncomingBodyTest {
         small.begin(4096);
         small.collect(4096, all -> {});
         assertThat(nothing.isExceeded()).isFalse();
-        assertThat(IncomingBody.counts(4096)).isFalse();
-        assertThat(IncomingBody.counts(4097)).isTrue();
-        assertThat(IncomingBody.counts(Request.UNKNOWN_LENGTH)).isTrue();
+        assertThat(IncomingBody.isChargedToBudget(4096)).isFalse();
+        assertThat(IncomingBody.isChargedToBudget(4097)).isTrue();
+        assertThat(IncomingBody.isChargedToBudget(Request.UNKNOWN_LENGTH)).isTrue();
     }
 }

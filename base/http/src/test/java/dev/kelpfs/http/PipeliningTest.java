@@ -68,8 +68,8 @@ class PipeliningTest {
                     client.send(all.toString());
                     // Responses to the requests already sent must still arrive.
                     client.finishSending();
-                } catch (IOException failed) {
-                    throw new UncheckedIOException(failed);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
                 }
             });
             for (int i = 0; i < REQUESTS; i++)

@@ -98,7 +98,7 @@ final class RawClient implements AutoCloseable {
     boolean isClosedByServer() throws IOException {
         try {
             return in.read() < 0;
-        } catch (SocketException reset) {
+        } catch (SocketException e) {
             return true;
         }
     }

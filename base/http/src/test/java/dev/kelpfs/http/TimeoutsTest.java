@@ -116,9 +116,9 @@ class TimeoutsTest {
                         .fallback(EventLoopHandler.blocking(r -> Response.of(200).stream(sink -> {
                             try {
                                 while (true) sink.write(ByteBuffer.allocate(100_000));
-                            } catch (IOException gone) {
+                            } catch (IOException e) {
                                 cut.countDown();
-                                throw gone;
+                                throw e;
                             }
                         }))),
                 options -> options.withTimeouts(strict))) {

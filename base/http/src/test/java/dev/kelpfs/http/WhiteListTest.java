@@ -27,12 +27,12 @@ class WhiteListTest {
     void allowsAddressesAndNetworks(String peer, boolean admitted) {
         WhiteList list = WhiteList.of(List.of("10.0.0.0/8", " 192.168.1.7 ", "172.16.0.0/20", "::1", "fd00::/9", ""));
 
-        assertThat(list.admits(InetAddress.ofLiteral(peer))).isEqualTo(admitted);
+        assertThat(list.allows(InetAddress.ofLiteral(peer))).isEqualTo(admitted);
     }
 
     @Test
     void emptyListAllowsAll() {
-        assertThat(WhiteList.of(List.of()).admits(InetAddress.ofLiteral("1.2.3.4")))
+        assertThat(WhiteList.of(List.of()).allows(InetAddress.ofLiteral("1.2.3.4")))
                 .isTrue();
     }
 

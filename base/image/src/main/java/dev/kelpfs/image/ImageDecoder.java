@@ -50,12 +50,12 @@ final class ImageDecoder implements AutoCloseable {
     }
 
     /** Returns the number of pixels held in memory while a region is decoded. */
-    long heldPixels(ResizePlan.Part part, int step) throws IOException {
+    long heldPixels(ResizePlan.Region part, int step) throws IOException {
         return decodesFullImage ? (long) width() * height() : part.pixels() / ((long) step * step);
     }
 
     /** Decodes every {@code step}th row and column of a region of the first image. */
-    BufferedImage read(ResizePlan.Part part, int step) throws IOException {
+    BufferedImage read(ResizePlan.Region part, int step) throws IOException {
         ImageReadParam params = reader.getDefaultReadParam();
         params.setSourceRegion(new Rectangle(part.left(), part.top(), part.width(), part.height()));
         params.setSourceSubsampling(step, step, 0, 0);

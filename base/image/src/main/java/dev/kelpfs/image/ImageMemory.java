@@ -54,10 +54,10 @@ final class ImageMemory {
         try {
             waiting.add(reservation);
             grant();
-            long left = maxWait.toNanos();
-            while (!reservation.granted && left > 0 && !abandoned.getAsBoolean()) {
-                long slice = Math.min(left, CHECK_NANOS);
-                left -= slice - reservation.turn.awaitNanos(slice);
+            long remainingNanos = maxWait.toNanos();
+            while (!reservation.granted && remainingNanos > 0 && !abandoned.getAsBoolean()) {
+                long slice = Math.min(remainingNanos, CHECK_NANOS);
+                remainingNanos -= slice - reservation.turn.awaitNanos(slice);
             }
             complete = reservation.granted;
             return complete ? Optional.of(reservation) : Optional.empty();
@@ -120,7 +120,7 @@ final class ImageMemory {
         }
 
         /** Shrinks the reservation to the size of the result, after processing. */
-        void keep(long resultBytes) {
+        void shrinkToResult(long resultBytes) {
             lock.lock();
             try {
                 finished = true;

@@ -88,7 +88,7 @@ public final class ImageProcessor implements AutoCloseable {
                                 format,
                                 orientation.isSideways() ? height : width,
                                 orientation.isSideways() ? width : height)
-                        .map(shown -> orientation.stored(shown, width, height));
+                        .map(shown -> orientation.toStoredCoordinates(shown, width, height));
                 if (plan.isEmpty()) return UNCHANGED;
                 return encode(
                         content,
@@ -109,14 +109,14 @@ public final class ImageProcessor implements AutoCloseable {
         if (pixels.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(pixels.get()));
         long bytes = ImageLimits.bytes(file.length, plan.get(), 2L * animation.width() * animation.height())
                 + plan.get().pixels() * animation.frames();
-        Optional<String> tooMuch = limits.tooMuchMemory(bytes, plan.get());
-        if (tooMuch.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(tooMuch.get()));
+        Optional<String> memoryError = limits.tooMuchMemory(bytes, plan.get());
+        if (memoryError.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(memoryError.get()));
         if (!reservation.resize(bytes)) return new Attempt.NeedsMore(bytes);
-        ResizePlan.Part part = plan.get().part();
+        ResizePlan.Region part = plan.get().part();
         byte[] result = animation.transform(
                 file,
                 frame -> resized(frame.getSubimage(part.left(), part.top(), part.width(), part.height()), plan.get()));
-        reservation.keep(result.length);
+        reservation.shrinkToResult(result.length);
         return new Attempt.Done(new ImageResult.Changed(result, reservation::close));
     }
 
@@ -138,12 +138,12 @@ public final class ImageProcessor implements AutoCloseable {
             try (ImageDecoder reader = ImageDecoder.open(content).orElse(null)) {
                 if (reader == null) return UNCHANGED;
                 Orientation orientation = Orientation.of(Orientation.readExifValue(content));
-                var whole = new ResizePlan.Part(0, 0, reader.width(), reader.height());
+                var fullImage = new ResizePlan.Region(0, 0, reader.width(), reader.height());
                 return encode(
                         content,
                         reservation,
                         reader,
-                        new ResizePlan(whole, whole.width(), whole.height()),
+                        new ResizePlan(fullImage, fullImage.width(), fullImage.height()),
                         decoded -> ImageEncoder.write(
                                 orientation.upright(ImageEncoder.toPackedInts(decoded)), ImageFormat.JPEG));
             }
@@ -218,11 +218,11 @@ public final class ImageProcessor implements AutoCloseable {
         if (pixels.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(pixels.get()));
         int subsampling = ImageLimits.step(plan);
         long bytes = ImageLimits.bytes(file.length, plan, reader.heldPixels(plan.part(), subsampling));
-        Optional<String> tooMuch = limits.tooMuchMemory(bytes, plan);
-        if (tooMuch.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(tooMuch.get()));
+        Optional<String> memoryError = limits.tooMuchMemory(bytes, plan);
+        if (memoryError.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(memoryError.get()));
         if (!reservation.resize(bytes)) return new Attempt.NeedsMore(bytes);
         byte[] result = step.encode(reader.read(plan.part(), subsampling));
-        reservation.keep(result.length);
+        reservation.shrinkToResult(result.length);
         return new Attempt.Done(new ImageResult.Changed(result, reservation::close));
     }
 
@@ -236,15 +236,15 @@ public final class ImageProcessor implements AutoCloseable {
         FutureTask<Attempt> task = new FutureTask<>(work);
         try {
             threads.execute(task);
-        } catch (RejectedExecutionException stopped) {
+        } catch (RejectedExecutionException e) {
             return new Attempt.Done(new ImageResult.Busy());
         }
         try {
             return task.get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof Error error) throw error;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) throw error;
             // Decoders throw arbitrary exceptions for corrupt files; treat those files as non-images.
-            LOG.debug("failed to decode an image", failed.getCause());
+            LOG.debug("failed to decode an image", e.getCause());
             return UNCHANGED;
         }
     }

@@ -18,7 +18,7 @@ import java.nio.ByteBuffer;
  * @param mirrored whether the image is flipped horizontally before rotation
  * @param quarterTurns the number of 90° clockwise rotations that make the image upright
  */
-record Orientation(boolean mirrored, int quarters) {
+record Orientation(boolean mirrored, int quarterTurns) {
     static final Orientation UPRIGHT = new Orientation(false, 0);
 
     static final int EXIF_UPRIGHT = 1;
@@ -41,7 +41,7 @@ record Orientation(boolean mirrored, int quarters) {
                 if (exif.length > 1) return numberOf(exif);
             }
             return EXIF_UPRIGHT;
-        } catch (IOException | RuntimeException unreadable) {
+        } catch (IOException | RuntimeException e) {
             return EXIF_UPRIGHT;
         }
     }
@@ -69,7 +69,7 @@ record Orientation(boolean mirrored, int quarters) {
 
     /** Returns whether width and height are swapped when the image is displayed. */
     boolean isSideways() {
-        return quarters % 2 == 1;
+        return quarterTurns % 2 == 1;
     }
 
     /**
@@ -80,17 +80,17 @@ record Orientation(boolean mirrored, int quarters) {
      * @param width the stored image's width
      * @param height the stored image's height
      */
-    ResizePlan stored(ResizePlan plan, int width, int height) {
-        ResizePlan.Part displayed = plan.part();
+    ResizePlan toStoredCoordinates(ResizePlan plan, int width, int height) {
+        ResizePlan.Region displayed = plan.part();
         int right = displayed.left() + displayed.width();
         int bottom = displayed.top() + displayed.height();
-        int left = switch (quarters) {
+        int left = switch (quarterTurns) {
             case 1 -> displayed.top();
             case 2 -> width - right;
             case 3 -> width - bottom;
             default -> displayed.left();
         };
-        int top = switch (quarters) {
+        int top = switch (quarterTurns) {
             case 1 -> height - right;
             case 2 -> height - bottom;
             case 3 -> displayed.left();
@@ -99,7 +99,7 @@ record Orientation(boolean mirrored, int quarters) {
         int partWidth = isSideways() ? displayed.height() : displayed.width();
         int partHeight = isSideways() ? displayed.width() : displayed.height();
         if (mirrored) left = width - left - partWidth;
-        var part = new ResizePlan.Part(left, top, partWidth, partHeight);
+        var part = new ResizePlan.Region(left, top, partWidth, partHeight);
         return isSideways()
                 ? new ResizePlan(part, plan.height(), plan.width())
                 : new ResizePlan(part, plan.width(), plan.height());
@@ -121,7 +121,7 @@ record Orientation(boolean mirrored, int quarters) {
             rotated.getRGB(0, y, width, 1, row, 0, width);
             for (int column = 0; column < width; column++) {
                 int x = mirrored ? width - 1 - column : column;
-                switch (quarters) {
+                switch (quarterTurns) {
                     case 1 -> result.setRGB(height - 1 - y, x, row[column]);
                     case 2 -> result.setRGB(width - 1 - x, height - 1 - y, row[column]);
                     case 3 -> result.setRGB(y, width - 1 - x, row[column]);

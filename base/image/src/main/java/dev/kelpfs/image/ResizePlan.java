@@ -9,9 +9,9 @@ import java.util.Optional;
  * @param width the result width in pixels
  * @param height the result height in pixels
  */
-record ResizePlan(Part part, int width, int height) {
+record ResizePlan(Region part, int width, int height) {
     /** A rectangle of pixels. */
-    record Part(int left, int top, int width, int height) {
+    record Region(int left, int top, int width, int height) {
         long pixels() {
             return (long) width * height;
         }
@@ -24,13 +24,13 @@ record ResizePlan(Part part, int width, int height) {
     static Optional<ResizePlan> of(ResizeRequest request, ImageFormat format, int width, int height) {
         boolean crops =
                 request.hasCrop() && format.supportsCrop() && request.right() <= width && request.bottom() <= height;
-        Part part = crops
-                ? new Part(
+        Region part = crops
+                ? new Region(
                         request.left(),
                         request.top(),
                         request.right() - request.left(),
                         request.bottom() - request.top())
-                : new Part(0, 0, width, height);
+                : new Region(0, 0, width, height);
         boolean resized = (request.width() > 0 && part.width > request.width())
                 || (request.height() > 0 && part.height > request.height());
         if (resized) return Optional.of(resized(request, part));
@@ -41,7 +41,7 @@ record ResizePlan(Part part, int width, int height) {
         return (long) width * height;
     }
 
-    private static ResizePlan resized(ResizeRequest request, Part part) {
+    private static ResizePlan resized(ResizeRequest request, Region part) {
         int width = request.width();
         int height = request.height();
         if (width == 0) return new ResizePlan(part, side(part.width, height, part.height), height);
@@ -56,7 +56,7 @@ record ResizePlan(Part part, int width, int height) {
         };
     }
 
-    private static ResizePlan fitted(Part part, int width, int height) {
+    private static ResizePlan fitted(Region part, int width, int height) {
         boolean wide = (long) part.width * height > (long) width * part.height;
         return wide
                 ? new ResizePlan(part, width, Math.max(1, (int) ((double) width * part.height / part.width)))
@@ -64,14 +64,14 @@ record ResizePlan(Part part, int width, int height) {
     }
 
     /** Returns the largest centered region with the aspect ratio of the given size. */
-    private static Part centered(Part part, int width, int height) {
+    private static Region centered(Region part, int width, int height) {
         boolean wide = (long) part.width * height > (long) width * part.height;
         if (wide) {
             int taken = side(width, part.height, height);
-            return new Part(part.left + (part.width - taken) / 2, part.top, taken, part.height);
+            return new Region(part.left + (part.width - taken) / 2, part.top, taken, part.height);
         }
         int taken = side(height, part.width, width);
-        return new Part(part.left, part.top + (part.height - taken) / 2, part.width, taken);
+        return new Region(part.left, part.top + (part.height - taken) / 2, part.width, taken);
     }
 
     /** Returns {@code side * scale / unit}, rounded and at least 1. */

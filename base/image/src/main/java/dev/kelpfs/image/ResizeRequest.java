@@ -68,7 +68,7 @@ public record ResizeRequest(int left, int top, int right, int bottom, int width,
         if (text.isEmpty()) return 0;
         try {
             return Integer.parseInt(text);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             return 0;
         }
     }

@@ -24,8 +24,8 @@ class ImageMemoryTest {
         Thread.ofVirtual().start(() -> {
             try {
                 share.complete(memory.acquire(bytes, Await.MAX_TIMEOUT, disconnected::get));
-            } catch (InterruptedException interrupted) {
-                share.completeExceptionally(interrupted);
+            } catch (InterruptedException e) {
+                share.completeExceptionally(e);
             }
         });
         Await.until("the request is waiting", Await.MAX_TIMEOUT, () -> memory.waiting() > before);
@@ -50,7 +50,7 @@ class ImageMemoryTest {
     @Test
     void requestWaitingOnSlowClientsIsOvertaken() throws Exception {
         ImageMemory.Reservation first = tryAcquire(600).orElseThrow();
-        first.keep(200);
+        first.shrinkToResult(200);
         var large = acquireAsync(900, new AtomicBoolean());
         tryAcquire(800).orElseThrow().close();
         assertThat(large).isNotDone();

@@ -39,9 +39,9 @@ final class GrpcCredentials {
         if (!tls.cipherSuites().isEmpty()) builder.ciphers(tls.cipherSuites());
         try {
             return builder.build();
-        } catch (SSLException missing) {
+        } catch (SSLException e) {
             throw new IllegalStateException(
-                    "this Java runtime does not support the configured TLS settings: " + missing.getMessage(), missing);
+                    "this Java runtime does not support the configured TLS settings: " + e.getMessage(), e);
         }
     }
 }

@@ -26,8 +26,8 @@ public final class KelpPeerHeader {
     private KelpPeerHeader() {}
 
     /** Returns an interceptor that adds the header to every call. */
-    public static ClientInterceptor announced() {
-        return announced(0);
+    public static ClientInterceptor announcer() {
+        return announcer(0);
     }
 
     /**
@@ -35,7 +35,7 @@ public final class KelpPeerHeader {
      *
      * @param store the signature of the filer's metadata store, or 0 if none
      */
-    public static ClientInterceptor announced(int store) {
+    public static ClientInterceptor announcer(int store) {
         Metadata headers = new Metadata();
         headers.put(HEADER, "1");
         if (store != 0) headers.put(STORE, Integer.toHexString(store));
@@ -53,7 +53,7 @@ public final class KelpPeerHeader {
     private static int store(@Nullable String sent) {
         try {
             return sent == null ? 0 : Integer.parseUnsignedInt(sent, HEXADECIMAL);
-        } catch (NumberFormatException unreadable) {
+        } catch (NumberFormatException e) {
             return 0;
         }
     }

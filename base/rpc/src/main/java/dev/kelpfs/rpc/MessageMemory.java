@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class MessageMemory {
     /** Bytes per message that are exempt from the budget. */
-    static final int FREE_BYTES = 16 << 10;
+    static final int EXEMPT_BYTES = 16 << 10;
 
     private final long capacity;
     private final AtomicLong used = new AtomicLong();

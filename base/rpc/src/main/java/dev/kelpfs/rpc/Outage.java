@@ -40,8 +40,8 @@ public final class Outage {
      */
     public synchronized Duration recordFailure() {
         long now = ticker.nanos();
-        Period known = period;
-        long start = known == null || now - known.latestNanos > RESET_AFTER.toNanos() ? now : known.startNanos;
+        Period current = period;
+        long start = current == null || now - current.latestNanos > RESET_AFTER.toNanos() ? now : current.startNanos;
         period = new Period(start, now);
         return Duration.ofNanos(now - start);
     }

@@ -178,7 +178,7 @@ final class ReceivedMessages extends ServerStreamTracer {
 
     @GuardedBy("this")
     private @Nullable Status hold(long bytes) {
-        long missing = bytes - MessageMemory.FREE_BYTES - heldBytes;
+        long missing = bytes - MessageMemory.EXEMPT_BYTES - heldBytes;
         if (missing <= 0) return null;
         if (!memory.tryAcquire(missing)) {
             return exhausted("the shared message memory of " + memory.capacity() / MEBIBYTE

@@ -82,7 +82,7 @@ public final class RpcChannels implements AutoCloseable {
      * Evicts a server's channel, so that the next call opens a new one instead of waiting out the reconnect backoff.
      * In-flight calls on the old channel continue.
      */
-    public void forget(ServerAddress server) {
+    public void evict(ServerAddress server) {
         ManagedChannel old = byAddress.remove(server.grpc());
         if (old != null) old.shutdown();
     }

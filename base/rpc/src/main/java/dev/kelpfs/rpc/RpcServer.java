@@ -63,13 +63,13 @@ public final class RpcServer implements AutoCloseable {
                 try {
                     start(server, address);
                     started.add(server);
-                } catch (IOException bindFailure) {
-                    LOG.warn("{}; listening on the other addresses", bindFailure.getMessage());
+                } catch (IOException e) {
+                    LOG.warn("{}; listening on the other addresses", e.getMessage());
                 }
             }
-        } catch (IOException failed) {
+        } catch (IOException e) {
             started.forEach(Server::shutdownNow);
-            throw failed;
+            throw e;
         }
         return new RpcServer(List.copyOf(started));
     }
@@ -96,7 +96,7 @@ public final class RpcServer implements AutoCloseable {
         for (Server server : servers) {
             try {
                 if (server.awaitTermination(millis, TimeUnit.MILLISECONDS)) continue;
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
             server.shutdownNow();
@@ -137,7 +137,7 @@ public final class RpcServer implements AutoCloseable {
         builder.intercept(connections);
         builder.intercept(new ErrorCodeTrailer());
         options.tls().map(GrpcCredentials::ofServer).ifPresent(builder::sslContext);
-        services.forEach(service -> builder.addService(WeighedMessages.of(service.bindService())));
+        services.forEach(service -> builder.addService(MeteredMessages.of(service.bindService())));
         builder.addService(ProtoReflectionServiceV1.newInstance());
         return builder.build();
     }
@@ -145,8 +145,8 @@ public final class RpcServer implements AutoCloseable {
     private static void start(Server server, InetSocketAddress address) throws IOException {
         try {
             server.start();
-        } catch (IOException failed) {
-            throw withAddress(failed, address);
+        } catch (IOException e) {
+            throw withAddress(e, address);
         }
     }
 

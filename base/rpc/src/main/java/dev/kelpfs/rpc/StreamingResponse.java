@@ -45,7 +45,7 @@ public final class StreamingResponse<T> {
      *
      * @throws ClientDisconnectedException if the client has disconnected or has read nothing for five minutes
      */
-    public void send(T message) throws ClientGoneException {
+    public void send(T message) throws ClientDisconnectedException {
         awaitWritable();
         call.onNext(message);
     }
@@ -58,21 +58,22 @@ public final class StreamingResponse<T> {
         if (call.isReady()) call.onNext(message);
     }
 
-    private void awaitWritable() throws ClientGoneException {
+    private void awaitWritable() throws ClientDisconnectedException {
         if (call.isReady()) return;
         lock.lock();
         try {
-            long left = TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES);
+            long remainingNanos = TimeUnit.MINUTES.toNanos(TIMEOUT_MINUTES);
             while (!call.isReady()) {
-                if (call.isCancelled()) throw new ClientGoneException("the client has disconnected");
-                if (left <= 0) {
-                    throw new ClientGoneException("the client has read nothing for " + TIMEOUT_MINUTES + " minutes");
+                if (call.isCancelled()) throw new ClientDisconnectedException("the client has disconnected");
+                if (remainingNanos <= 0) {
+                    throw new ClientDisconnectedException(
+                            "the client has read nothing for " + TIMEOUT_MINUTES + " minutes");
                 }
-                left = changed.awaitNanos(left);
+                remainingNanos = changed.awaitNanos(remainingNanos);
             }
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ClientGoneException("the server is shutting down");
+            throw new ClientDisconnectedException("the server is shutting down");
         } finally {
             lock.unlock();
         }

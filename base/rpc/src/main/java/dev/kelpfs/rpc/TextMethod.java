@@ -45,8 +45,8 @@ public final class TextMethod {
         public String parse(InputStream message) {
             try {
                 return new String(message.readAllBytes(), UTF_8);
-            } catch (IOException broken) {
-                throw new UncheckedIOException(broken);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
     }

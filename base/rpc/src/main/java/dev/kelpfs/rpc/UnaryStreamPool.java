@@ -26,7 +26,7 @@ public final class UnaryStreamPool<Q, A> {
      * Maximum request size in bytes. Send larger requests as regular calls, because the server does not release a
      * message's memory until the next message arrives on the stream.
      */
-    public static final int MAX_REQUEST_BYTES = MessageMemory.FREE_BYTES / 2;
+    public static final int MAX_REQUEST_BYTES = MessageMemory.EXEMPT_BYTES / 2;
     /** Maximum number of idle streams; excess streams are closed after their response. */
     private static final int MAX_IDLE = 16;
     /**
@@ -54,10 +54,10 @@ public final class UnaryStreamPool<Q, A> {
      */
     public A call(Channel server, Q request, long timeoutNanos) {
         for (int attempts = 0; ; ) {
-            Stream<Q, A> known = idle.pollFirst();
-            boolean isNew = known == null || known.server != server;
-            if (isNew && known != null) known.close();
-            Stream<Q, A> stream = isNew ? new Stream<>(server, method) : known;
+            Stream<Q, A> pooled = idle.pollFirst();
+            boolean isNew = pooled == null || pooled.server != server;
+            if (isNew && pooled != null) pooled.close();
+            Stream<Q, A> stream = isNew ? new Stream<>(server, method) : pooled;
             Optional<A> response = stream.call(request, timeoutNanos);
             if (response.isPresent()) {
                 if (!idle.offerFirst(stream)) stream.close();
@@ -102,19 +102,19 @@ public final class UnaryStreamPool<Q, A> {
             try {
                 call.sendMessage(request);
                 return waiting.get(timeoutNanos, TimeUnit.NANOSECONDS);
-            } catch (ExecutionException ended) {
-                throw (StatusRuntimeException) ended.getCause();
-            } catch (TimeoutException timeout) {
-                call.cancel("response timed out", timeout);
+            } catch (ExecutionException e) {
+                throw (StatusRuntimeException) e.getCause();
+            } catch (TimeoutException e) {
+                call.cancel("response timed out", e);
                 throw Status.DEADLINE_EXCEEDED
                         .withDescription("no response after " + TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + " ms")
                         .asRuntimeException();
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                call.cancel("interrupted", interrupted);
+                call.cancel("interrupted", e);
                 throw Status.CANCELLED
                         .withDescription("interrupted")
-                        .withCause(interrupted)
+                        .withCause(e)
                         .asRuntimeException();
             }
         }

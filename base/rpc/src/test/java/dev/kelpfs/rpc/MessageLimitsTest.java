@@ -170,8 +170,8 @@ class MessageLimitsTest {
         while (true) {
             try {
                 return ping(bytes, "");
-            } catch (StatusRuntimeException rejected) {
-                if (rejected.getStatus().getCode() != Code.RESOURCE_EXHAUSTED) throw rejected;
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Code.RESOURCE_EXHAUSTED) throw e;
             }
         }
     }
@@ -212,7 +212,7 @@ class MessageLimitsTest {
                 working.countDown();
                 try {
                     mayFinish.await();
-                } catch (InterruptedException stopped) {
+                } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
             }

@@ -11,7 +11,7 @@ class ObjectWeightTest {
     private static final int TEXT = 48;
 
     private static long weigh(byte... message) {
-        ObjectWeight weight = new ObjectWeight(LookupVolumeRequest.getDescriptor());
+        HeapSizeEstimator weight = new HeapSizeEstimator(LookupVolumeRequest.getDescriptor());
         // Feed it in two pieces, as it may arrive from the network.
         weight.read(message, 0, message.length / 2);
         weight.read(message, message.length / 2, message.length - message.length / 2);
@@ -44,7 +44,7 @@ class ObjectWeightTest {
                 .addDataNodeInfosBuilder()
                 .setId("a");
         byte[] message = nested.build().toByteArray();
-        ObjectWeight weight = new ObjectWeight(VolumeListResponse.getDescriptor());
+        HeapSizeEstimator weight = new HeapSizeEstimator(VolumeListResponse.getDescriptor());
         weight.read(message, 0, message.length);
         assertThat(weight.bytes()).isGreaterThan(5 * 40);
     }

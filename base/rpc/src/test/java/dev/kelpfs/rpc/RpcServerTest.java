@@ -127,7 +127,7 @@ class RpcServerTest {
     @Test
     void reopensEvictedChannel() {
         Channel first = channels.to(address(server));
-        channels.forget(address(server));
+        channels.evict(address(server));
 
         assertThat(channels.to(address(server))).isNotSameAs(first);
         assertThatThrownBy(() -> ping(first))

@@ -106,7 +106,7 @@ class TlsTest {
             try {
                 X509Certificate shown = (X509Certificate) session.getPeerCertificates()[0];
                 caller.set(shown.getSubjectX500Principal().getName() + " " + session.getProtocol());
-            } catch (IOException none) {
+            } catch (IOException e) {
                 caller.set("nobody");
             }
             return next.startCall(call, headers);

@@ -78,7 +78,7 @@ class UnaryStreamsTest {
             blocked.countDown();
             try {
                 mayRespond.await();
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 return;
             }
         }

@@ -15,7 +15,7 @@ public final class AccessControl {
     private final TokenKey volumeReads;
     private final TokenKey filerWrites;
     private final TokenKey filerReads;
-    private final ClusterKey calls;
+    private final ClusterKey clusterKey;
     private volatile boolean trustsNetwork;
 
     /**
@@ -33,7 +33,7 @@ public final class AccessControl {
                 new TokenKey(settings.filers().writeKey(), settings.filers().writeSeconds(), clock);
         this.filerReads =
                 new TokenKey(settings.filers().readKey(), settings.filers().readSeconds(), clock);
-        this.calls = new ClusterKey(settings.clusterKey(), clock);
+        this.clusterKey = new ClusterKey(settings.clusterKey(), clock);
         this.trustsNetwork = settings.trustsNetwork();
     }
 
@@ -42,13 +42,13 @@ public final class AccessControl {
      *
      * @throws IllegalArgumentException if the white list is invalid, in which case nothing is changed
      */
-    void replaceBy(SecuritySettings settings) {
-        whiteList.replaceBy(WhiteList.of(settings.whiteList()));
-        volumeWrites.replaceBy(settings.volumes().writeKey(), settings.volumes().writeSeconds());
-        volumeReads.replaceBy(settings.volumes().readKey(), settings.volumes().readSeconds());
-        filerWrites.replaceBy(settings.filers().writeKey(), settings.filers().writeSeconds());
-        filerReads.replaceBy(settings.filers().readKey(), settings.filers().readSeconds());
-        calls.replaceBy(settings.clusterKey());
+    void update(SecuritySettings settings) {
+        whiteList.replaceWith(WhiteList.of(settings.whiteList()));
+        volumeWrites.rotateTo(settings.volumes().writeKey(), settings.volumes().writeSeconds());
+        volumeReads.rotateTo(settings.volumes().readKey(), settings.volumes().readSeconds());
+        filerWrites.rotateTo(settings.filers().writeKey(), settings.filers().writeSeconds());
+        filerReads.rotateTo(settings.filers().readKey(), settings.filers().readSeconds());
+        clusterKey.rotateTo(settings.clusterKey());
         trustsNetwork = settings.trustsNetwork();
     }
 
@@ -62,10 +62,10 @@ public final class AccessControl {
     }
 
     /** Wraps a handler so that clients not on the white list receive 401 with an empty body. */
-    EventLoopHandler listed(EventLoopHandler handler) {
+    EventLoopHandler requireWhiteListed(EventLoopHandler handler) {
         return exchange -> {
-            if (whiteList.admitsAll()
-                    || whiteList.admits(exchange.request().remoteAddress().getAddress())) handler.handle(exchange);
+            if (whiteList.allowsAll()
+                    || whiteList.allows(exchange.request().remoteAddress().getAddress())) handler.handle(exchange);
             else exchange.respond(Response.of(401));
         };
     }
@@ -95,8 +95,8 @@ public final class AccessControl {
     }
 
     /** Returns the key that signs and verifies gRPC calls between servers. */
-    public ClusterKey calls() {
-        return calls;
+    public ClusterKey clusterKey() {
+        return clusterKey;
     }
 
     /**
@@ -109,6 +109,6 @@ public final class AccessControl {
 
     /** Returns whether all gRPC calls are allowed, regardless of the caller. */
     boolean isOpen() {
-        return whiteList.admitsAll() && !calls.isSet();
+        return whiteList.allowsAll() && !clusterKey.isSet();
     }
 }

@@ -44,8 +44,8 @@ public final class CertificateRefresh implements AutoCloseable {
             CertificateRefresh refresh = new CertificateRefresh(settings, role, ticker);
             refresh.task.start();
             return refresh;
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
@@ -55,11 +55,11 @@ public final class CertificateRefresh implements AutoCloseable {
     }
 
     private void refresh() {
-        List<String> now = settings.refresh();
+        List<String> currentProblems = settings.refresh();
         // A file may be invalid while it is being replaced; log errors only when they differ from the previous attempt.
-        if (!now.equals(problems))
-            now.forEach(problem -> LOG.error("{}; continuing with the old certificate", problem));
-        problems = now;
+        if (!currentProblems.equals(problems))
+            currentProblems.forEach(problem -> LOG.error("{}; continuing with the old certificate", problem));
+        problems = currentProblems;
     }
 
     @Override

@@ -55,9 +55,9 @@ public final class ForwardedPorts implements AutoCloseable {
             ports.listen(listeners.bindHost(), listeners.httpPort(), ServerAddress::httpPort);
             ports.listen(listeners.bindHost(), listeners.grpcPort(), ServerAddress::grpcPort);
             return ports;
-        } catch (IOException failed) {
+        } catch (IOException e) {
             ports.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -74,8 +74,8 @@ public final class ForwardedPorts implements AutoCloseable {
             listening.add(socket);
             try {
                 socket.bind(address);
-            } catch (IOException bindFailure) {
-                throw new IOException("cannot listen on " + address + ": " + bindFailure.getMessage(), bindFailure);
+            } catch (IOException e) {
+                throw new IOException("cannot listen on " + address + ": " + e.getMessage(), e);
             }
             accepting.add(Thread.ofVirtual().name("kelp-forward-" + port).start(() -> accept(socket, targetPort)));
         }
@@ -87,7 +87,7 @@ public final class ForwardedPorts implements AutoCloseable {
                 slots.acquire();
                 Thread.ofVirtual().name("kelp-forward").start(acceptNext(socket, targetPort));
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -101,32 +101,33 @@ public final class ForwardedPorts implements AutoCloseable {
                 forward(client, targetPort);
                 slots.release();
             };
-        } catch (IOException failed) {
+        } catch (IOException e) {
             // accept() can fail temporarily, for example with too many open files, so back off and retry.
-            if (!isClosed) LOG.warn("{} failed to accept a connection: {}", socket, failed.getMessage());
+            if (!isClosed) LOG.warn("{} failed to accept a connection: {}", socket, e.getMessage());
             Thread.sleep(ACCEPT_BACKOFF_MILLIS);
             return slots::release;
         }
     }
 
     private void forward(Socket client, ToIntFunction<ServerAddress> targetPort) {
-        ServerAddress now = target;
+        ServerAddress currentTarget = target;
         try (client;
                 Socket server = new Socket()) {
             open.add(client);
             // Check isClosed after registering the socket, so that a concurrent close() cannot miss this connection.
-            if (isClosed || !whiteList.admits(client.getInetAddress())) return;
+            if (isClosed || !whiteList.allows(client.getInetAddress())) return;
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
-            server.connect(new InetSocketAddress(now.host(), targetPort.applyAsInt(now)), CONNECT_MILLIS);
+            server.connect(
+                    new InetSocketAddress(currentTarget.host(), targetPort.applyAsInt(currentTarget)), CONNECT_MILLIS);
             Thread requests = Thread.ofVirtual().name("kelp-forward-requests").start(() -> copy(client, server));
             copy(server, client);
             // Linger before closing: a client that is still sending would get a TCP reset and lose the end of the
             // response.
             requests.join(LINGER);
         } catch (IOException | RuntimeException failure) {
-            LOG.debug("failed to forward a connection to {}", now, failure);
-        } catch (InterruptedException impossible) {
+            LOG.debug("failed to forward a connection to {}", currentTarget, failure);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             open.remove(client);
@@ -141,7 +142,7 @@ public final class ForwardedPorts implements AutoCloseable {
         try {
             from.getInputStream().transferTo(to.getOutputStream());
             to.shutdownOutput();
-        } catch (IOException broken) {
+        } catch (IOException e) {
             close(from);
             close(to);
         }
@@ -150,8 +151,8 @@ public final class ForwardedPorts implements AutoCloseable {
     private static void close(AutoCloseable socket) {
         try {
             socket.close();
-        } catch (Exception failed) {
-            LOG.debug("failed to close a socket", failed);
+        } catch (Exception e) {
+            LOG.debug("failed to close a socket", e);
         }
     }
 
@@ -165,7 +166,7 @@ public final class ForwardedPorts implements AutoCloseable {
         accepting.forEach(Thread::interrupt);
         try {
             for (Thread thread : accepting) thread.join(LINGER);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -150,8 +150,8 @@ enum HttpPermissions {
 
     private EventLoopHandler before(EventLoopHandler handler, AccessControl access) {
         return switch (this) {
-            case LISTED -> access.listed(handler);
-            case LISTED_CHANGE -> CrossSiteRequests.guard(access.listed(handler));
+            case LISTED -> access.requireWhiteListed(handler);
+            case LISTED_CHANGE -> CrossSiteRequests.guard(access.requireWhiteListed(handler));
             case EVERYBODY, PAGE, FILE_TOKEN, PATH_TOKEN, SIGNED, LOGIN -> handler;
         };
     }

@@ -42,7 +42,7 @@ public record Listeners(
     }
 
     /** Returns listeners on ephemeral ports, for tests and embedding. */
-    public static Listeners anywhere(String bindHost) {
+    public static Listeners ephemeral(String bindHost) {
         return new Listeners(bindHost, 0, 0, bindHost, OptionalInt.empty());
     }
 

@@ -27,9 +27,9 @@ public record LocalSocket(Path path, boolean isRequired) {
         try {
             removeStaleSocket(disk);
             server.listen(path);
-        } catch (IOException failed) {
-            if (isRequired) throw failed;
-            LOG.warn("{}; clients must use this server's TCP port instead", failed.getMessage());
+        } catch (IOException e) {
+            if (isRequired) throw e;
+            LOG.warn("{}; clients must use this server's TCP port instead", e.getMessage());
         }
     }
 
@@ -45,7 +45,7 @@ public record LocalSocket(Path path, boolean isRequired) {
     private boolean isServed() {
         try (SocketChannel connected = SocketChannel.open(UnixDomainSocketAddress.of(path))) {
             return connected.isConnected();
-        } catch (IOException refused) {
+        } catch (IOException e) {
             return false;
         }
     }

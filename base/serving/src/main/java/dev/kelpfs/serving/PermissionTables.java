@@ -26,7 +26,8 @@ public final class PermissionTables {
      * @param requiresWhiteList whether only white-listed addresses may call the method under {@code grpc.trustNetwork}
      * @param alwaysRequiresAuthentication whether callers must authenticate even under {@code grpc.trustNetwork}
      */
-    public record Rpc(String name, boolean isListed, boolean isAlwaysKnown, int maxMessageBytes) {}
+    public record Rpc(
+            String name, boolean requiresWhiteList, boolean alwaysRequiresAuthentication, int maxMessageBytes) {}
 
     /** Returns all gRPC methods, grouped by service. */
     public static Map<String, List<Rpc>> methods() {

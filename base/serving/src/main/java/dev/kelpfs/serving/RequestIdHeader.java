@@ -10,10 +10,10 @@ import dev.kelpfs.http.Response;
  *
  * @param excludedPrefix a path prefix whose responses get no id, or empty to exclude nothing
  */
-public record RequestIdHeader(RequestIds ids, String exceptBelow) implements ExchangeObserver {
+public record RequestIdHeader(RequestIds ids, String excludedPrefix) implements ExchangeObserver {
     @Override
     public void responding(Request request, Response response) {
-        if (exceptBelow.isEmpty() || !request.path().startsWith(exceptBelow))
+        if (excludedPrefix.isEmpty() || !request.path().startsWith(excludedPrefix))
             response.header(RequestIds.HEADER, ids.next());
     }
 }

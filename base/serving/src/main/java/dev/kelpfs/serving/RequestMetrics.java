@@ -67,19 +67,19 @@ public final class RequestMetrics {
 
     /** Returns the total number of requests recorded so far. */
     public long completed() {
-        long all = 0;
+        long total = 0;
         for (int i = 0; i < requestsByKindAndStatus.length(); i++) {
             CounterDataPoint series = requestsByKindAndStatus.get(i);
-            if (series != null) all += (long) series.get();
+            if (series != null) total += (long) series.get();
         }
-        return all;
+        return total;
     }
 
     private CounterDataPoint series(RequestKind kind, int status) {
         if (status < 0 || status >= STATUS_CODES) return requests.labelValues(kind.name(), Integer.toString(status));
         int index = kind.ordinal() * STATUS_CODES + status;
-        CounterDataPoint known = requestsByKindAndStatus.get(index);
-        if (known != null) return known;
+        CounterDataPoint cached = requestsByKindAndStatus.get(index);
+        if (cached != null) return cached;
         CounterDataPoint found = requests.labelValues(kind.name(), Integer.toString(status));
         requestsByKindAndStatus.set(index, found);
         return found;

@@ -36,8 +36,8 @@ public record ResourceFile(String path, String type, int maxAgeSeconds) {
                 throw new IllegalStateException(
                         "resource " + resource + " of " + owner.getPackageName() + " is missing from the build");
             return in.readAllBytes();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -50,11 +50,11 @@ final class RpcGuard implements ServerInterceptor {
 
     private @Nullable Status denial(ServerCall<?, ?> call, Metadata headers) {
         InetAddress address = address(call);
-        boolean isListed = access.whiteList().admitsAll()
-                || (address != null && access.whiteList().admits(address));
+        boolean isListed = access.whiteList().allowsAll()
+                || (address != null && access.whiteList().allows(address));
         RpcPermissions callers = RpcPermissions.of(call.getMethodDescriptor().getFullMethodName())
                 .callers();
-        boolean isAuthenticated = hasCertificate(call) || access.calls().admits(CallToken.of(headers));
+        boolean isAuthenticated = hasCertificate(call) || access.clusterKey().accepts(CallToken.of(headers));
         if (access.trustsNetwork()) {
             if (callers == RpcPermissions.KNOWN || (callers == RpcPermissions.LISTED && isListed)) return null;
             if (callers == RpcPermissions.LISTED) return unlisted(call);
@@ -63,7 +63,7 @@ final class RpcGuard implements ServerInterceptor {
             if (isAuthenticated) return null;
         }
         if (!isListed) return unlisted(call);
-        if (!access.whiteList().admitsAll() || isAuthenticated) return null;
+        if (!access.whiteList().allowsAll() || isAuthenticated) return null;
         return Status.UNAUTHENTICATED.withDescription(
                 "authentication required; use the same jwt keys in security.toml as this server, present a"
                         + " certificate, or add the caller's address to the server's white list;"
@@ -88,7 +88,7 @@ final class RpcGuard implements ServerInterceptor {
         if (session == null) return false;
         try {
             return session.getPeerCertificates().length > 0;
-        } catch (SSLPeerUnverifiedException none) {
+        } catch (SSLPeerUnverifiedException e) {
             return false;
         }
     }

@@ -56,13 +56,15 @@ public record SecuritySettings(
         return new SecuritySettings(
                 tokens(configuration, "jwt.signing"),
                 tokens(configuration, "jwt.filer_signing"),
-                Stream.concat(Arrays.stream(whiteList.split(",")), configuration.texts("guard.white_list").stream())
+                Stream.concat(
+                                Arrays.stream(whiteList.split(",")),
+                                configuration.stringList("guard.white_list").stream())
                         .map(String::strip)
                         .filter(entry -> !entry.isEmpty())
                         .distinct()
                         .toList(),
                 configuration.flag("grpc.trustNetwork", false),
-                configuration.texts("cors.allowed_origins.values"));
+                configuration.stringList("cors.allowed_origins.values"));
     }
 
     private static TokenSettings tokens(Configuration configuration, String section) throws ConfigurationException {

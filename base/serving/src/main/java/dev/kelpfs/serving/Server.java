@@ -26,7 +26,7 @@ public final class Server implements AutoCloseable {
     private final Map<Class<?>, Object> offers;
     private final List<Runnable> onReload;
     private final List<Runnable> onLeave;
-    private final AtomicBoolean left = new AtomicBoolean();
+    private final AtomicBoolean hasLeft = new AtomicBoolean();
     private final StopDeadline stop;
     /** Components to close, in reverse order of registration. */
     @GuardedBy("this")
@@ -112,7 +112,7 @@ public final class Server implements AutoCloseable {
      * @throws IllegalArgumentException if the white list is invalid, in which case nothing is changed
      */
     public void updateSecurity(SecuritySettings security) {
-        access.replaceBy(security);
+        access.update(security);
     }
 
     /** Runs this server's reload actions. Called on SIGHUP, after the configuration has been reloaded. */
@@ -126,7 +126,7 @@ public final class Server implements AutoCloseable {
      */
     public void leave() {
         stop.start();
-        if (left.compareAndSet(false, true)) onLeave.forEach(Runnable::run);
+        if (hasLeft.compareAndSet(false, true)) onLeave.forEach(Runnable::run);
     }
 
     /**
@@ -145,8 +145,8 @@ public final class Server implements AutoCloseable {
         while (!components.isEmpty()) {
             try {
                 components.pop().close();
-            } catch (Exception failed) {
-                LOG.warn("a component of the {} did not close cleanly", kind, failed);
+            } catch (Exception e) {
+                LOG.warn("a component of the {} did not close cleanly", kind, e);
             }
         }
     }

@@ -74,19 +74,19 @@ public final class ServerBuilder {
         this.stop = new StopDeadline(environment.ticker());
         this.access = new AccessControl(settings.security(), environment.clock());
         this.requestIds = new RequestIds(environment.clock(), environment.random());
-        this.channels = addPart(new RpcChannels(environment.rpc(), clientTls()));
+        this.channels = addComponent(new RpcChannels(environment.rpc(), clientTls()));
         this.threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual()
                 .name("kelp-" + kind.replace(' ', '-') + "-", 0)
                 .factory());
-        addPart(threads::shutdownNow);
+        addComponent(threads::shutdownNow);
         this.address = new ServerAddress(
                 settings.ip(),
-                portOrAny(settings.listeners().httpPort()),
-                portOrAny(settings.listeners().grpcPort()));
+                portOrPlaceholder(settings.listeners().httpPort()),
+                portOrPlaceholder(settings.listeners().grpcPort()));
     }
 
     /** Returns the port, or a valid placeholder if it is 0 (ephemeral and not bound yet). */
-    private static int portOrAny(int port) {
+    private static int portOrPlaceholder(int port) {
         return port == 0 ? 1 : port;
     }
 
@@ -106,7 +106,7 @@ public final class ServerBuilder {
 
     /** Returns the credentials that this server uses to reach other servers. */
     public ClientTls clientTls() {
-        return new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), access.calls());
+        return new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), access.clusterKey());
     }
 
     /** Returns the gRPC channels to other servers. */
@@ -119,7 +119,7 @@ public final class ServerBuilder {
      * queue behind other traffic.
      */
     public RpcChannels dedicatedChannels() {
-        return addPart(new RpcChannels(addPart(environment.rpc().withOwnLoop()), clientTls()));
+        return addComponent(new RpcChannels(addComponent(environment.rpc().withOwnLoop()), clientTls()));
     }
 
     /** Returns an executor that runs each task on a virtual thread and interrupts them all on shutdown. */
@@ -141,9 +141,9 @@ public final class ServerBuilder {
      * Adds a component to be closed with the server. Components are closed in reverse order, so a component may depend
      * on those added before it.
      */
-    public <T extends AutoCloseable> T addPart(T part) {
-        components.push(part);
-        return part;
+    public <T extends AutoCloseable> T addComponent(T component) {
+        components.push(component);
+        return component;
     }
 
     /** Adds a gRPC service. */
@@ -206,8 +206,8 @@ public final class ServerBuilder {
     }
 
     /** Exposes a component to other servers in the process, which look it up by type with {@link Server#offered}. */
-    public <T> void offer(Class<T> type, T part) {
-        offers.put(type, part);
+    public <T> void offer(Class<T> type, T component) {
+        offers.put(type, component);
     }
 
     /** Registers the action that deregisters this server. It runs at most once, when shutdown begins. */
@@ -273,7 +273,7 @@ public final class ServerBuilder {
         }
         RpcServer started = RpcServer.start(
                 environment.rpc(), options, services, () -> requestIds.next().toString());
-        addPart(() -> started.close(stop.remaining()));
+        addComponent(() -> started.close(stop.remaining()));
         return started.port();
     }
 
@@ -299,7 +299,7 @@ public final class ServerBuilder {
     }
 
     private HttpServer closeOnStop(HttpServer started) {
-        addPart(() -> started.close(stop.remaining()));
+        addComponent(() -> started.close(stop.remaining()));
         return started;
     }
 }

@@ -51,7 +51,7 @@ public final class TrustedProxies {
 
     private boolean isTrusted(InetAddress address) {
         return address.isLoopbackAddress()
-                || (networks.isPresent() && networks.get().admits(address));
+                || (networks.isPresent() && networks.get().allows(address));
     }
 
     /**
@@ -107,7 +107,7 @@ public final class TrustedProxies {
                 : text.indexOf(':') == text.lastIndexOf(':') ? text.replaceFirst(":.*", "") : text;
         try {
             return Optional.of(InetAddress.ofLiteral(bare));
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

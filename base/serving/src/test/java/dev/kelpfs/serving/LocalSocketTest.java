@@ -55,7 +55,7 @@ class LocalSocketTest {
                 rpc,
                 new PrometheusRegistry(),
                 _ -> {});
-        Listeners listeners = Listeners.anywhere(HOST).withLocalSocket(new LocalSocket(socket, isRequired));
+        Listeners listeners = Listeners.ephemeral(HOST).withLocalSocket(new LocalSocket(socket, isRequired));
         return Server.start("master", new ServerSettings(HOST, listeners), environment, server -> {
             server.http(Routes.builder()
                     .get(

@@ -80,7 +80,7 @@ class ServerTest {
 
     private Server start(Listeners listeners) throws IOException {
         return Server.start("master", new ServerSettings(HOST, listeners), environment, server -> {
-            server.addPart(() -> events.add("store closed"));
+            server.addComponent(() -> events.add("store closed"));
             server.grpc(ServerServiceDefinition.builder("master_pb.Seaweed")
                     .addMethod(PING, ServerCalls.asyncUnaryCall((name, response) -> {
                         response.onNext(name);
@@ -105,7 +105,7 @@ class ServerTest {
             server.onLeave(() -> events.add("left"));
             server.onReload(() -> events.add("reloaded"));
             server.listen();
-            server.addPart(() -> events.add("streams ended, status "
+            server.addComponent(() -> events.add("streams ended, status "
                     + get(server.address().httpPort(), "/healthz").statusCode()));
         });
     }
@@ -120,7 +120,7 @@ class ServerTest {
     @Test
     void servesAndReportsAllPorts() throws Exception {
         Counter.builder().name("samples").register(environment.metrics()).inc();
-        try (Server server = start(Listeners.anywhere(HOST).withMetrics(0))) {
+        try (Server server = start(Listeners.ephemeral(HOST).withMetrics(0))) {
             int port = server.address().httpPort();
             HttpResponse<String> response = get(port, "/healthz");
             assertThat(response.body()).isEqualTo("\"" + server.address() + "\"");
@@ -142,7 +142,7 @@ class ServerTest {
 
     @Test
     void closesPartsInReverseAndStreamsBeforePorts() throws Exception {
-        Server server = start(Listeners.anywhere(HOST));
+        Server server = start(Listeners.ephemeral(HOST));
         server.reload();
         server.leave();
         server.leave();
@@ -156,7 +156,7 @@ class ServerTest {
     /** Containers are killed ten seconds after the stop signal. */
     @Test
     void overdueShutdownSkipsDrain() throws Exception {
-        Server server = start(Listeners.anywhere(HOST));
+        Server server = start(Listeners.ephemeral(HOST));
         try (Socket waiting = new Socket(HOST, server.port("public").orElseThrow())) {
             waiting.getOutputStream()
                     .write("GET /dir/lookup HTTP/1.1\r\nHost: a\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -170,7 +170,7 @@ class ServerTest {
 
     @Test
     void updatesWhiteListAndKeysAtRuntime() throws Exception {
-        try (Server server = start(Listeners.anywhere(HOST))) {
+        try (Server server = start(Listeners.ephemeral(HOST))) {
             int port = server.address().httpPort();
             assertThat(get(port, "/dir/status").statusCode()).isEqualTo(204);
             assertThat(get(port, "/cluster/status").body()).isEmpty();
@@ -186,7 +186,7 @@ class ServerTest {
 
     @Test
     void closesStartedPartsWhenPortIsInUse() throws Exception {
-        try (Server first = start(Listeners.anywhere(HOST))) {
+        try (Server first = start(Listeners.ephemeral(HOST))) {
             Listeners taken = new Listeners(HOST, first.address().httpPort(), 0, HOST, OptionalInt.empty());
             assertThatThrownBy(() -> start(taken))
                     .isInstanceOf(IOException.class)

@@ -63,20 +63,17 @@ final class AssignStream implements AutoCloseable {
             AssignResponse result = response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (result.getError().isEmpty()) return result;
             throw Status.RESOURCE_EXHAUSTED.withDescription(result.getError()).asRuntimeException();
-        } catch (TimeoutException timedOut) {
+        } catch (TimeoutException e) {
             open.cancel("response timed out after " + timeout.toMillis() + " ms");
             throw Status.DEADLINE_EXCEEDED
                     .withDescription("no response within " + timeout.toMillis() + " ms")
                     .asRuntimeException();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw Status.ABORTED
-                    .withDescription("interrupted")
-                    .withCause(interrupted)
-                    .asRuntimeException();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof StatusRuntimeException status) throw status;
-            throw Status.fromThrowable(failed).asRuntimeException();
+            throw Status.ABORTED.withDescription("interrupted").withCause(e).asRuntimeException();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof StatusRuntimeException status) throw status;
+            throw Status.fromThrowable(e).asRuntimeException();
         }
     }
 
@@ -171,16 +168,16 @@ final class AssignStream implements AutoCloseable {
 
         private void end(StatusRuntimeException reason) {
             owner.sessionEnded(this);
-            List<CompletableFuture<AssignResponse>> left;
+            List<CompletableFuture<AssignResponse>> pending;
             synchronized (this) {
                 sessionEnded = true;
-                left = List.copyOf(waiting);
+                pending = List.copyOf(waiting);
                 waiting.clear();
             }
             StatusRuntimeException retryable = Status.CANCELLED
                     .withDescription("the stream ended with: " + GrpcStatusText.of(reason.getStatus()))
                     .asRuntimeException();
-            for (int i = 0; i < left.size(); i++) left.get(i).completeExceptionally(i == 0 ? reason : retryable);
+            for (int i = 0; i < pending.size(); i++) pending.get(i).completeExceptionally(i == 0 ? reason : retryable);
         }
     }
 }

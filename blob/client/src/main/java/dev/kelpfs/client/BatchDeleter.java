@@ -61,7 +61,7 @@ final class BatchDeleter {
     /**
      * The delete status of one file, in order of increasing severity. The most severe status across all replicas wins.
      */
-    private enum Verdict {
+    private enum DeleteStatus {
         MISSING,
         DELETED,
         ONE_BY_ONE,
@@ -69,13 +69,13 @@ final class BatchDeleter {
     }
 
     /** Collects the results from all servers. Thread-safe. */
-    private static final class Verdicts {
-        private final Map<FileId, Verdict> verdicts = new ConcurrentHashMap<>();
+    private static final class DeleteStatuses {
+        private final Map<FileId, DeleteStatus> verdicts = new ConcurrentHashMap<>();
         private final Map<FileId, String> reasons = new ConcurrentHashMap<>();
 
-        void add(FileId id, Verdict verdict, String reason) {
+        void add(FileId id, DeleteStatus verdict, String reason) {
             verdicts.merge(id, verdict, (one, other) -> one.compareTo(other) >= 0 ? one : other);
-            if (verdict == Verdict.FAILED) reasons.put(id, reason);
+            if (verdict == DeleteStatus.FAILED) reasons.put(id, reason);
         }
     }
 
@@ -83,8 +83,8 @@ final class BatchDeleter {
     List<DeleteOutcome> delete(Collection<FileId> ids) throws KelpException {
         Set<FileId> distinctIds = new LinkedHashSet<>(ids);
         if (volumes.isThroughFiler())
-            return distinctIds.stream().map(this::oneByOne).toList();
-        Verdicts verdicts = new Verdicts();
+            return distinctIds.stream().map(this::deleteIndividually).toList();
+        DeleteStatuses verdicts = new DeleteStatuses();
         Map<Location, List<FileId>> byServer = byServer(distinctIds, verdicts);
         List<CompletableFuture<Void>> running = new ArrayList<>();
         byServer.forEach((server, files) ->
@@ -95,7 +95,7 @@ final class BatchDeleter {
         return outcomes;
     }
 
-    private Map<Location, List<FileId>> byServer(Set<FileId> ids, Verdicts verdicts) throws KelpException {
+    private Map<Location, List<FileId>> byServer(Set<FileId> ids, DeleteStatuses verdicts) throws KelpException {
         Set<VolumeId> volumeIds = new LinkedHashSet<>();
         ids.forEach(id -> volumeIds.add(id.volume()));
         // Always query the masters: cached locations may be stale, and a server that no longer has a volume would
@@ -104,7 +104,7 @@ final class BatchDeleter {
         Map<Location, List<FileId>> byServer = new LinkedHashMap<>();
         for (FileId id : ids) {
             String unavailable = lookup.unavailable().get(id.volume());
-            if (unavailable != null) verdicts.add(id, Verdict.FAILED, unavailable);
+            if (unavailable != null) verdicts.add(id, DeleteStatus.FAILED, unavailable);
             for (Location server : lookup.found().getOrDefault(id.volume(), List.of())) {
                 byServer.computeIfAbsent(server, same -> new ArrayList<>()).add(id);
             }
@@ -112,7 +112,7 @@ final class BatchDeleter {
         return byServer;
     }
 
-    private void deleteAt(Location server, List<FileId> ids, Verdicts verdicts) {
+    private void deleteAt(Location server, List<FileId> ids, DeleteStatuses verdicts) {
         for (int from = 0; from < ids.size(); from += MAX_BATCH) {
             List<FileId> part = ids.subList(from, Math.min(ids.size(), from + MAX_BATCH));
             BatchDeleteRequest.Builder request = BatchDeleteRequest.newBuilder();
@@ -124,44 +124,47 @@ final class BatchDeleter {
                         .getResultsList();
                 for (int i = 0; i < part.size(); i++) {
                     if (i < results.size()) addResult(part.get(i), results.get(i), server, verdicts);
-                    else verdicts.add(part.get(i), Verdict.FAILED, server.url() + " returned no result for this file");
+                    else
+                        verdicts.add(
+                                part.get(i), DeleteStatus.FAILED, server.url() + " returned no result for this file");
                 }
-            } catch (StatusRuntimeException failed) {
-                Status.Code code = failed.getStatus().getCode();
+            } catch (StatusRuntimeException e) {
+                Status.Code code = e.getStatus().getCode();
                 boolean unsupported = code == Status.Code.UNIMPLEMENTED || code == Status.Code.PERMISSION_DENIED;
-                String reason = server.url() + " failed: " + GrpcStatusText.of(failed.getStatus());
-                part.forEach(id -> verdicts.add(id, unsupported ? Verdict.ONE_BY_ONE : Verdict.FAILED, reason));
+                String reason = server.url() + " failed: " + GrpcStatusText.of(e.getStatus());
+                part.forEach(
+                        id -> verdicts.add(id, unsupported ? DeleteStatus.ONE_BY_ONE : DeleteStatus.FAILED, reason));
             }
         }
     }
 
-    private static void addResult(FileId id, DeleteResult result, Location server, Verdicts verdicts) {
+    private static void addResult(FileId id, DeleteResult result, Location server, DeleteStatuses verdicts) {
         switch (result.getStatus()) {
-            case ACCEPTED, UNCHANGED -> verdicts.add(id, Verdict.DELETED, "");
-            case NOT_FOUND -> verdicts.add(id, Verdict.MISSING, "");
-            case HAS_CHUNKS -> verdicts.add(id, Verdict.ONE_BY_ONE, "");
+            case ACCEPTED, UNCHANGED -> verdicts.add(id, DeleteStatus.DELETED, "");
+            case NOT_FOUND -> verdicts.add(id, DeleteStatus.MISSING, "");
+            case HAS_CHUNKS -> verdicts.add(id, DeleteStatus.ONE_BY_ONE, "");
             default ->
                 verdicts.add(
                         id,
-                        Verdict.FAILED,
+                        DeleteStatus.FAILED,
                         server.url() + " returned " + result.getStatus() + ": " + result.getError());
         }
     }
 
-    private DeleteOutcome outcome(FileId id, Verdicts verdicts) {
-        return switch (verdicts.verdicts.getOrDefault(id, Verdict.MISSING)) {
+    private DeleteOutcome outcome(FileId id, DeleteStatuses verdicts) {
+        return switch (verdicts.verdicts.getOrDefault(id, DeleteStatus.MISSING)) {
             case MISSING -> new DeleteOutcome.Missing(id);
             case DELETED -> new DeleteOutcome.Deleted(id);
             case FAILED -> new DeleteOutcome.Failed(id, verdicts.reasons.getOrDefault(id, ""));
-            case ONE_BY_ONE -> oneByOne(id);
+            case ONE_BY_ONE -> deleteIndividually(id);
         };
     }
 
-    private DeleteOutcome oneByOne(FileId id) {
+    private DeleteOutcome deleteIndividually(FileId id) {
         try {
             return single.delete(id) ? new DeleteOutcome.Deleted(id) : new DeleteOutcome.Missing(id);
-        } catch (KelpException failed) {
-            return new DeleteOutcome.Failed(id, String.valueOf(failed.getMessage()));
+        } catch (KelpException e) {
+            return new DeleteOutcome.Failed(id, String.valueOf(e.getMessage()));
         }
     }
 

@@ -59,10 +59,10 @@ final class BlockingReads {
             InputStream checked =
                     body == null ? InputStream.nullInputStream() : new Body(body, length, limit, idleTimeout);
             return new Response(request, status, headers, checked);
-        } catch (SocketTimeoutException timedOut) {
-            HttpTimeoutException late = new HttpTimeoutException("no response within " + limit.toMillis() + " ms");
-            late.initCause(timedOut);
-            throw late;
+        } catch (SocketTimeoutException e) {
+            HttpTimeoutException timeout = new HttpTimeoutException("no response within " + limit.toMillis() + " ms");
+            timeout.initCause(e);
+            throw timeout;
         }
     }
 
@@ -95,13 +95,13 @@ final class BlockingReads {
         private final Duration socketTimeout;
         private final Duration idleTimeout;
         /** Remaining bytes, or -1 if the length is unknown. */
-        private long left;
+        private long remaining;
 
         private boolean closed;
 
         Body(InputStream in, long length, Duration socketTimeout, Duration idleTimeout) {
             this.in = in;
-            this.left = length;
+            this.remaining = length;
             this.socketTimeout = socketTimeout;
             this.idleTimeout = idleTimeout;
         }
@@ -117,8 +117,9 @@ final class BlockingReads {
             if (length == 0) return 0;
             if (closed) throw new IOException("the response was closed before it was read");
             int count = receive(to, offset, length);
-            if (count < 0 && left > 0) throw new IOException("the response is truncated: " + left + " bytes missing");
-            if (count > 0 && left >= 0) left -= count;
+            if (count < 0 && remaining > 0)
+                throw new IOException("the response is truncated: " + remaining + " bytes missing");
+            if (count > 0 && remaining >= 0) remaining -= count;
             return count;
         }
 
@@ -128,11 +129,11 @@ final class BlockingReads {
                 requireNoInterrupt();
                 try {
                     return in.read(to, offset, length);
-                } catch (SocketTimeoutException timedOut) {
+                } catch (SocketTimeoutException e) {
                     waited = waited.plus(socketTimeout);
                     // Without a length the body uses chunked encoding, whose reader cannot resume after a timeout.
-                    boolean expired = left < 0 || waited.compareTo(idleTimeout) >= 0;
-                    if (expired) throw new IOException("no data received for " + waited.toMillis() + " ms", timedOut);
+                    boolean expired = remaining < 0 || waited.compareTo(idleTimeout) >= 0;
+                    if (expired) throw new IOException("no data received for " + waited.toMillis() + " ms", e);
                 }
             }
         }

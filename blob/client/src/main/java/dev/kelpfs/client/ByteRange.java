@@ -29,7 +29,7 @@ public record ByteRange(String header) {
         try {
             long last = Long.parseLong(header.substring(dash + 1));
             return (dash == 0 ? last : last + 1 - Long.parseLong(header.substring(0, dash))) >= bytes;
-        } catch (NumberFormatException openOrSeveral) {
+        } catch (NumberFormatException e) {
             return false;
         }
     }

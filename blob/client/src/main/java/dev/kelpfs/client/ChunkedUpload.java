@@ -66,17 +66,17 @@ final class ChunkedUpload {
                         + "; it must not change during the upload");
             }
             ChunkManifest manifest = ChunkManifest.of(file.name(), file.mime(), stored());
-            StoredFile whole = lastStep.store(new Piece(file, new Content.InMemory(manifest.json()), true));
+            StoredFile storedManifest = lastStep.store(new Piece(file, new Content.InMemory(manifest.json()), true));
             return new StoredFile(
-                    whole.id(),
+                    storedManifest.id(),
                     bytes,
-                    whole.etag(),
-                    whole.url(),
+                    storedManifest.etag(),
+                    storedManifest.url(),
                     manifest.chunks().size());
-        } catch (KelpException failed) {
+        } catch (KelpException e) {
             discard.files(
                     stored().stream().flatMap(chunk -> chunk.id().stream()).toList());
-            throw failed;
+            throw e;
         }
     }
 
@@ -97,10 +97,10 @@ final class ChunkedUpload {
     private void begin(NewFile file, byte[] part, long offset) throws KelpException {
         try {
             permits.acquire();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             awaitAll();
-            throw new KelpException("upload of " + file.name() + " was interrupted", interrupted);
+            throw new KelpException("upload of " + file.name() + " was interrupted", e);
         }
         String name = file.name().isEmpty() ? "" : file.name() + "-" + (chunks.size() + 1);
         NewFile chunk = NewFile.of(part).named(name);
@@ -115,11 +115,11 @@ final class ChunkedUpload {
             StoredFile stored = uploads.put(piece, placement, id -> {});
             file.stored(stored.bytes());
             return Chunk.of(stored.id(), offset, stored.bytes());
-        } catch (KelpException failed) {
-            failure.compareAndSet(null, failed);
+        } catch (KelpException e) {
+            failure.compareAndSet(null, e);
             return null;
-        } catch (RuntimeException bug) {
-            failure.compareAndSet(null, new KelpException("failed to store a chunk: " + bug, bug));
+        } catch (RuntimeException e) {
+            failure.compareAndSet(null, new KelpException("failed to store a chunk: " + e, e));
             return null;
         } finally {
             permits.release();
@@ -127,12 +127,11 @@ final class ChunkedUpload {
     }
 
     private byte[] read(InputStream rest, long offset, long expectedBytes) throws KelpException {
-        long left = expectedBytes < 0 ? limits.bytes() : Math.min(limits.bytes(), expectedBytes - offset);
+        long chunkBytes = expectedBytes < 0 ? limits.bytes() : Math.min(limits.bytes(), expectedBytes - offset);
         try {
-            return rest.readNBytes((int) left);
-        } catch (IOException failed) {
-            failure.compareAndSet(
-                    null, new KelpException("cannot read the content at byte " + offset + ": " + failed, failed));
+            return rest.readNBytes((int) chunkBytes);
+        } catch (IOException e) {
+            failure.compareAndSet(null, new KelpException("cannot read the content at byte " + offset + ": " + e, e));
             return new byte[0];
         }
     }

@@ -89,7 +89,7 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
             return volumeServers.isEmpty()
                     ? Optional.of("no volume server is connected to the masters")
                     : Optional.empty();
-        } catch (KelpException noMaster) {
+        } catch (KelpException e) {
             boolean canRead = volumeServers.stream().limit(MAX_PROBED).anyMatch(this::responds);
             return canRead ? Optional.empty() : Optional.of("no master or volume server is responding");
         }
@@ -105,7 +105,7 @@ public final class ClusterReadiness implements Supplier<Optional<String>> {
                     .withDeadlineAfter(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .ping(PingRequest.getDefaultInstance());
             return true;
-        } catch (StatusRuntimeException unreachable) {
+        } catch (StatusRuntimeException e) {
             return false;
         }
     }

@@ -52,7 +52,7 @@ public final class ClusterVolumeMap implements AutoCloseable {
                 .setClientAddress(self.address)
                 .build();
         this.follower = new MasterFollower(
-                options.masters(), channels, map, hello, KelpPeerHeader.announced(self.store), options.ticker());
+                options.masters(), channels, map, hello, KelpPeerHeader.announcer(self.store), options.ticker());
         this.masters = new MasterClient(options, channels, follower);
     }
 
@@ -75,7 +75,7 @@ public final class ClusterVolumeMap implements AutoCloseable {
     }
 
     /** Returns the known servers of a volume without blocking. */
-    public List<Location> known(VolumeId volume) {
+    public List<Location> cachedLocations(VolumeId volume) {
         return map.find(volume);
     }
 

@@ -69,7 +69,7 @@ final class FailedWriteReporter {
     private boolean isDue(String url) {
         long now = ticker.nanos();
         synchronized (reported) {
-            reported.values().removeIf(then -> now - then >= MIN_REPORT_INTERVAL.toNanos());
+            reported.values().removeIf(reportedAt -> now - reportedAt >= MIN_REPORT_INTERVAL.toNanos());
             return reported.putIfAbsent(url, now) == null;
         }
     }

@@ -41,11 +41,10 @@ final class FileDeletes {
             try {
                 // A failed earlier round may have deleted the file, so "not found" then counts as success.
                 return deleteWithRetry(id, round > 1);
-            } catch (KelpException failed) {
-                Optional<Duration> wait = failed.isOverload()
-                        ? retry.waitAfter(round, options.ticker().since(startNanos))
-                        : Optional.empty();
-                if (wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
+            } catch (KelpException e) {
+                Optional<Duration> wait =
+                        e.isOverload() ? retry.waitAfter(round, options.ticker().since(startNanos)) : Optional.empty();
+                if (wait.isEmpty() || Thread.currentThread().isInterrupted()) throw e;
                 Sleeper.of(wait.get(), "delete of " + id);
             }
         }
@@ -61,10 +60,10 @@ final class FileDeletes {
                 try {
                     deleted |= deleteOn(id, server);
                     if (deleted && !anyFailure && failure.isEmpty()) return true;
-                } catch (KelpException failed) {
-                    if (failed.isFinal() || Thread.currentThread().isInterrupted()) throw failed;
-                    failure.ifPresent(failed::addSuppressed);
-                    failure = Optional.of(failed);
+                } catch (KelpException e) {
+                    if (e.isFinal() || Thread.currentThread().isInterrupted()) throw e;
+                    failure.ifPresent(e::addSuppressed);
+                    failure = Optional.of(e);
                 }
             }
             // A failed request may still have deleted the file, so "not found" after a failure counts as success.
@@ -74,10 +73,11 @@ final class FileDeletes {
                 return false;
             }
             anyFailure |= failure.isPresent();
-            List<Location> now = locations.refresh(id.volume(), TimeLimit.ofRead(options));
-            boolean unchanged = failure.isEmpty() && now.size() == servers.size() && now.containsAll(servers);
+            List<Location> refreshed = locations.refresh(id.volume(), TimeLimit.ofRead(options));
+            boolean unchanged =
+                    failure.isEmpty() && refreshed.size() == servers.size() && refreshed.containsAll(servers);
             if (unchanged) return false;
-            servers = now;
+            servers = refreshed;
         }
     }
 

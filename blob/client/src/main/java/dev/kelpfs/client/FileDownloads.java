@@ -36,7 +36,7 @@ final class FileDownloads {
     private final TokenProvider tokens;
     private final ClientOptions options;
     private final UnresponsiveServers unresponsive;
-    private final LongFunction<Duration> withoutMaster;
+    private final LongFunction<Duration> masterOutageDuration;
 
     /**
      * Creates a downloader.
@@ -48,8 +48,8 @@ final class FileDownloads {
             VolumeServerClient volumes,
             TokenProvider tokens,
             ClientOptions options,
-            LongFunction<Duration> withoutMaster) {
-        this.withoutMaster = withoutMaster;
+            LongFunction<Duration> masterOutageDuration) {
+        this.masterOutageDuration = masterOutageDuration;
         this.options = options;
         this.locations = locations;
         this.volumes = volumes;
@@ -68,12 +68,17 @@ final class FileDownloads {
         Response response = found.get();
         OptionalLong bodyBytes = FileInfoHeaders.bodyBytes(response.headers());
         boolean part = response.status() == 206;
-        OptionalLong whole = part ? FileInfoHeaders.wholeBytes(response.headers()) : bodyBytes;
+        OptionalLong totalBytes = part ? FileInfoHeaders.totalBytes(response.headers()) : bodyBytes;
         long offset = part ? FileInfoHeaders.offset(response.headers()) : 0;
-        FileInfo info = FileInfoHeaders.info(response.headers(), whole);
-        boolean isWhole = offset == 0 && bodyBytes.equals(whole);
+        FileInfo info = FileInfoHeaders.info(response.headers(), totalBytes);
+        boolean isEntireFile = offset == 0 && bodyBytes.equals(totalBytes);
         ResumableInputStream body = new ResumableInputStream(
-                response.body(), offset, bodyBytes, isWhole, info.etag(), rest -> fetch(id, "GET", Optional.of(rest)));
+                response.body(),
+                offset,
+                bodyBytes,
+                isEntireFile,
+                info.etag(),
+                rest -> fetch(id, "GET", Optional.of(rest)));
         return Optional.of(new FileContent(info, offset, bodyBytes, body));
     }
 
@@ -92,13 +97,13 @@ final class FileDownloads {
         for (int round = 1; ; round++) {
             try {
                 return requestWithRetry(read);
-            } catch (KelpException failed) {
-                Optional<Duration> wait = failed.isOverload()
+            } catch (KelpException e) {
+                Optional<Duration> wait = e.isOverload()
                         ? retry.waitAfter(round, options.ticker().since(startNanos))
-                        : read.isWithoutMaster
-                                ? retry.waitAfter(round, withoutMaster.apply(startNanos))
+                        : read.isMasterUnreachable
+                                ? retry.waitAfter(round, masterOutageDuration.apply(startNanos))
                                 : Optional.empty();
-                if (wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
+                if (wait.isEmpty() || Thread.currentThread().isInterrupted()) throw e;
                 Sleeper.of(wait.get(), "read of " + id);
             }
         }
@@ -116,7 +121,7 @@ final class FileDownloads {
          */
         Duration lookupTimeout = INITIAL_LOOKUP_TIMEOUT;
         /** True if the location lookup in the last round reached no master, so the cached locations were used again. */
-        boolean isWithoutMaster;
+        boolean isMasterUnreachable;
 
         Read(FileId id, String method, Optional<ByteRange> range, TimeLimit time) {
             this.id = id;
@@ -128,21 +133,21 @@ final class FileDownloads {
 
     private Optional<Response> requestWithRetry(Read read) throws KelpException {
         VolumeId volume = read.id.volume();
-        read.isWithoutMaster = false;
+        read.isMasterUnreachable = false;
         List<Location> known = unresponsive.deprioritize(locations.find(volume, read.time));
         if (known.isEmpty()) return Optional.empty();
         List<KelpException> failures = new ArrayList<>();
         Response response = tryServers(read, known, LATER_STEPS, failures);
         if (response != null) return Optional.of(response);
-        List<Location> now = unresponsive.deprioritize(currentServers(read, known, !failures.isEmpty()));
+        List<Location> refreshed = unresponsive.deprioritize(currentServers(read, known, !failures.isEmpty()));
         // If no server has the file, a second round only helps if the volume's locations have changed.
-        boolean retry = !failures.isEmpty() || !sameServers(known, now);
+        boolean retry = !failures.isEmpty() || !sameServers(known, refreshed);
         if (retry) {
             failures.clear();
-            response = tryServers(read, now, 0, failures);
+            response = tryServers(read, refreshed, 0, failures);
             if (response != null) return Optional.of(response);
         }
-        if (failures.isEmpty() && !read.isWithoutMaster) return Optional.empty();
+        if (failures.isEmpty() && !read.isMasterUnreachable) return Optional.empty();
         if (failures.isEmpty()) {
             throw KelpException.unavailable(read.id
                     + " was not found on any known server, and no master is available to look up other locations");
@@ -160,14 +165,15 @@ final class FileDownloads {
      */
     private List<Location> currentServers(Read read, List<Location> known, boolean hasFailures) throws KelpException {
         if (!hasFailures) return locations.refresh(read.id.volume(), read.time);
-        Optional<List<Location>> now = locations.tryRefresh(read.id.volume(), read.time.atMost(read.lookupTimeout));
-        read.isWithoutMaster = now.isEmpty();
+        Optional<List<Location>> refreshed =
+                locations.tryRefresh(read.id.volume(), read.time.atMost(read.lookupTimeout));
+        read.isMasterUnreachable = refreshed.isEmpty();
         read.lookupTimeout = TimeLimit.shorter(read.lookupTimeout.plus(read.lookupTimeout), TimeLimit.IDLE_TIMEOUT);
-        return now.orElse(known);
+        return refreshed.orElse(known);
     }
 
-    private static boolean sameServers(List<Location> before, List<Location> now) {
-        return before.size() == now.size() && before.containsAll(now);
+    private static boolean sameServers(List<Location> before, List<Location> refreshed) {
+        return before.size() == refreshed.size() && before.containsAll(refreshed);
     }
 
     /**
@@ -184,9 +190,9 @@ final class FileDownloads {
             Response response;
             try {
                 response = tryServer(read, server, read.time.share(steps--, options.requestTimeout()));
-            } catch (KelpException failed) {
-                if (Thread.currentThread().isInterrupted()) throw failed;
-                failures.add(failed);
+            } catch (KelpException e) {
+                if (Thread.currentThread().isInterrupted()) throw e;
+                failures.add(e);
                 continue;
             }
             if (response.isOk()) return response;
@@ -204,9 +210,9 @@ final class FileDownloads {
         Optional<String> other;
         try {
             other = tokens.toReadAfter(token, read.id, read.time);
-        } catch (KelpException noToken) {
+        } catch (KelpException e) {
             response.close();
-            throw noToken;
+            throw e;
         }
         if (other.isEmpty()) return response;
         response.close();
@@ -227,9 +233,9 @@ final class FileDownloads {
                     large);
             unresponsive.remove(server.url());
             return response;
-        } catch (KelpException failed) {
-            if (failed.getCause() instanceof HttpTimeoutException) unresponsive.add(server.url());
-            throw failed;
+        } catch (KelpException e) {
+            if (e.getCause() instanceof HttpTimeoutException) unresponsive.add(server.url());
+            throw e;
         }
     }
 }

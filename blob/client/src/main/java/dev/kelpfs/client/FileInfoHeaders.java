@@ -37,13 +37,13 @@ final class FileInfoHeaders {
         if (headers.firstValue("Content-Encoding").isPresent()) return OptionalLong.empty();
         try {
             return headers.firstValueAsLong("Content-Length");
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             return OptionalLong.empty();
         }
     }
 
     /** Returns the total file length from a header such as {@code Content-Range: bytes 0-9/100}. */
-    static OptionalLong wholeBytes(HttpHeaders headers) {
+    static OptionalLong totalBytes(HttpHeaders headers) {
         String range = headers.firstValue("Content-Range").orElse("");
         return number(range.substring(range.lastIndexOf('/') + 1));
     }
@@ -61,7 +61,7 @@ final class FileInfoHeaders {
     private static OptionalLong number(String text) {
         try {
             return text.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(text));
-        } catch (NumberFormatException unknown) {
+        } catch (NumberFormatException e) {
             return OptionalLong.empty();
         }
     }
@@ -71,7 +71,7 @@ final class FileInfoHeaders {
             return text.isEmpty()
                     ? Optional.empty()
                     : Optional.of(Instant.from(DateTimeFormatter.RFC_1123_DATE_TIME.parse(text)));
-        } catch (DateTimeParseException malformed) {
+        } catch (DateTimeParseException e) {
             return Optional.empty();
         }
     }
@@ -103,7 +103,7 @@ final class FileInfoHeaders {
     private static String decoded(String text) {
         try {
             return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException notEncoded) {
+        } catch (IllegalArgumentException e) {
             return text;
         }
     }

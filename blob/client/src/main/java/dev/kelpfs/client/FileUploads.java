@@ -74,11 +74,11 @@ final class FileUploads {
             }
             try {
                 return send(piece, assignment, assignment.servers().get(0), timeFor(attempt, time));
-            } catch (KelpException failed) {
+            } catch (KelpException e) {
                 // A rejected upload stored nothing, so there is nothing to delete.
-                if (failed.isFinal()) throw failed;
+                if (e.isFinal()) throw e;
                 discard(assignment);
-                waitOrThrow(attempt, startNanos, failed, "upload of " + assignment.id());
+                waitOrThrow(attempt, startNanos, e, "upload of " + assignment.id());
             }
         }
     }
@@ -94,12 +94,12 @@ final class FileUploads {
                         .servers()
                         .get((attempt - 1) % assignment.servers().size());
                 return send(piece, assignment, server, timeFor(attempt, time));
-            } catch (KelpException failed) {
+            } catch (KelpException e) {
                 // Tokens are only valid for seconds, and the id may have been assigned long ago.
-                boolean tokenExpired = failed.httpStatus().orElse(0) == UNAUTHORIZED && assignment == assigned;
-                if (failed.isFinal() && !tokenExpired) throw failed;
+                boolean tokenExpired = e.httpStatus().orElse(0) == UNAUTHORIZED && assignment == assigned;
+                if (e.isFinal() && !tokenExpired) throw e;
                 if (tokenExpired) assignment = assigned.withToken(masters.writeToken(assigned.first()));
-                waitOrThrow(attempt, startNanos, failed, "upload of " + assignment.id());
+                waitOrThrow(attempt, startNanos, e, "upload of " + assignment.id());
             }
         }
     }
@@ -128,19 +128,19 @@ final class FileUploads {
             if (!response.isOk()) throw response.toException();
             String url = volumes.addressOf(server) + "/" + assignment.path();
             return new StoredFile(assignment.id(), piece.content.bytes(), response.etag(), url, 0);
-        } catch (KelpException failed) {
-            reports.failed(server, failed);
-            throw failed;
+        } catch (KelpException e) {
+            reports.failed(server, e);
+            throw e;
         }
     }
 
     private Response sendWithRetry(HttpRequest request) throws KelpException {
         try {
             return volumes.send(request);
-        } catch (KelpException noResponse) {
-            Throwable cause = noResponse.getCause();
+        } catch (KelpException e) {
+            Throwable cause = e.getCause();
             boolean connectionLost = !(cause instanceof HttpTimeoutException) && !(cause instanceof ConnectException);
-            if (!connectionLost || Thread.currentThread().isInterrupted()) throw noResponse;
+            if (!connectionLost || Thread.currentThread().isInterrupted()) throw e;
             // Retry once: the usual cause is a pooled connection that the server has just closed.
             return volumes.send(request);
         }
@@ -180,7 +180,7 @@ final class FileUploads {
                         .build();
                 volumes.send(request).close();
                 return;
-            } catch (KelpException unreachable) {
+            } catch (KelpException e) {
                 if (Thread.currentThread().isInterrupted()) return;
             }
         }

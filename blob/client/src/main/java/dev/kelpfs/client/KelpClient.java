@@ -65,7 +65,7 @@ public final class KelpClient implements AutoCloseable {
                 .setDataCenter(options.behavior().dataCenter())
                 .build();
         this.follower = new MasterFollower(
-                options.masters(), channels, map, hello, KelpPeerHeader.announced(), options.ticker());
+                options.masters(), channels, map, hello, KelpPeerHeader.announcer(), options.ticker());
         this.masters = new MasterClient(options, channels, follower);
         String filer = options.behavior().filer();
         VolumeLocations.LookUp throughFiler = (volume, time) ->
@@ -270,10 +270,10 @@ public final class KelpClient implements AutoCloseable {
         if (onePiece) return inOnePiece(file, content, step);
         try (InputStream in = content.open(0)) {
             return chunked(placement).store(file, new byte[0], in, content.bytes(), step);
-        } catch (KelpException known) {
-            throw known;
-        } catch (IOException unreadable) {
-            throw new KelpException("cannot read the content of " + file.name() + ": " + unreadable, unreadable);
+        } catch (KelpException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new KelpException("cannot read the content of " + file.name() + ": " + e, e);
         }
     }
 
@@ -291,7 +291,7 @@ public final class KelpClient implements AutoCloseable {
     private void discard(List<FileId> ids) {
         try {
             if (!ids.isEmpty()) batchDeletes.delete(ids);
-        } catch (KelpException unreachable) {
+        } catch (KelpException e) {
             // Best effort: the ids were never returned to the caller, so leftover chunks only waste space.
         }
     }
@@ -299,8 +299,8 @@ public final class KelpClient implements AutoCloseable {
     private static byte[] read(InputStream in, int limit, String name) throws KelpException {
         try {
             return in.readNBytes(limit);
-        } catch (IOException failed) {
-            throw new KelpException("cannot read the content of " + name + ": " + failed, failed);
+        } catch (IOException e) {
+            throw new KelpException("cannot read the content of " + name + ": " + e, e);
         }
     }
 }

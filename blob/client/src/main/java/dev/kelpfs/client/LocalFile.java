@@ -21,12 +21,12 @@ record LocalFile(Path path, long bytes, Instant modified) implements Content.Rep
             if (Files.isDirectory(path)) throw new KelpException(path + " is a directory, expected a file");
             return new LocalFile(
                     path, Files.size(path), Files.getLastModifiedTime(path).toInstant());
-        } catch (NoSuchFileException missing) {
-            throw new KelpException("no such file: " + path, missing);
-        } catch (KelpException known) {
-            throw known;
-        } catch (IOException unreadable) {
-            throw new KelpException("cannot read " + path + ": " + unreadable, unreadable);
+        } catch (NoSuchFileException e) {
+            throw new KelpException("no such file: " + path, e);
+        } catch (KelpException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new KelpException("cannot read " + path + ": " + e, e);
         }
     }
 
@@ -36,19 +36,19 @@ record LocalFile(Path path, long bytes, Instant modified) implements Content.Rep
         try {
             channel.position(offset);
             return new LimitedStream(Channels.newInputStream(channel), bytes - offset);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             channel.close();
-            throw failed;
+            throw e;
         }
     }
 
     /** Limits a stream to a number of bytes. */
     private static final class LimitedStream extends FilterInputStream {
-        private long left;
+        private long remaining;
 
         LimitedStream(InputStream in, long bytes) {
             super(in);
-            this.left = bytes;
+            this.remaining = bytes;
         }
 
         @Override
@@ -59,9 +59,9 @@ record LocalFile(Path path, long bytes, Instant modified) implements Content.Rep
 
         @Override
         public int read(byte[] to, int offset, int length) throws IOException {
-            if (left == 0) return -1;
-            int count = in.read(to, offset, (int) Math.min(length, left));
-            if (count > 0) left -= count;
+            if (remaining == 0) return -1;
+            int count = in.read(to, offset, (int) Math.min(length, remaining));
+            if (count > 0) remaining -= count;
             return count;
         }
     }

@@ -153,7 +153,7 @@ final class MasterClient implements AutoCloseable {
      * @param time the time limit of the calling operation
      */
     VolumeLookup locate(VolumeId volume, TimeLimit time) throws KelpException {
-        Duration retryTimeout = TimeLimit.shorter(options.retryTimeout(), time.left());
+        Duration retryTimeout = TimeLimit.shorter(options.retryTimeout(), time.remaining());
         LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
                 .addVolumeOrFileIds(volume.toString())
                 .build();
@@ -181,8 +181,8 @@ final class MasterClient implements AutoCloseable {
             LookupVolumeRequest.Builder request = LookupVolumeRequest.newBuilder();
             all.subList(from, Math.min(all.size(), from + MAX_LOOKUP_BATCH))
                     .forEach(volume -> request.addVolumeOrFileIds(volume.toString()));
-            String what = "lookup of " + request.getVolumeOrFileIdsCount() + " volumes";
-            add(invoke(what, (master, limit) -> stub(master, limit).lookupVolume(request.build())), result);
+            String description = "lookup of " + request.getVolumeOrFileIdsCount() + " volumes";
+            add(invoke(description, (master, limit) -> stub(master, limit).lookupVolume(request.build())), result);
         }
         return result;
     }
@@ -208,8 +208,8 @@ final class MasterClient implements AutoCloseable {
     }
 
     /** Sends an idempotent request to the leader. */
-    <A> A invoke(String what, Function<SeaweedBlockingStub, A> call) throws KelpException {
-        return invoke(what, (master, limit) -> call.apply(stub(master, limit)));
+    <A> A invoke(String description, Function<SeaweedBlockingStub, A> call) throws KelpException {
+        return invoke(description, (master, limit) -> call.apply(stub(master, limit)));
     }
 
     /** Returns the filer metadata stores known to the masters, or an empty list if they track none. */
@@ -221,9 +221,9 @@ final class MasterClient implements AutoCloseable {
                         .health(HealthRequest.getDefaultInstance());
                 if (!health.getLeads()) throw NotLeader.status().asRuntimeException();
                 return health.getFilersList();
-            } catch (StatusRuntimeException failed) {
-                if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return List.of();
-                throw failed;
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return List.of();
+                throw e;
             }
         });
     }
@@ -284,16 +284,16 @@ final class MasterClient implements AutoCloseable {
                 return streams.computeIfAbsent(
                                 master, to -> new AssignStream(() -> SeaweedGrpc.newStub(channels.to(to))))
                         .send(request, limit);
-            } catch (StatusRuntimeException failed) {
-                if (failed.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw failed;
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw e;
                 withoutAssignStream.add(master);
             }
         }
         return stub(master, limit).assign(request);
     }
 
-    private <A> A invoke(String what, Call<A> call) throws KelpException {
-        return invoke(what, call, options.retryTimeout());
+    private <A> A invoke(String description, Call<A> call) throws KelpException {
+        return invoke(description, call, options.retryTimeout());
     }
 
     /**
@@ -301,7 +301,7 @@ final class MasterClient implements AutoCloseable {
      *
      * @param retryTimeout how long to retry while no master responds
      */
-    private <A> A invoke(String what, Call<A> call, Duration retryTimeout) throws KelpException {
+    private <A> A invoke(String description, Call<A> call, Duration retryTimeout) throws KelpException {
         RetryPolicy retry = new RetryPolicy(retryTimeout);
         long startNanos = options.ticker().nanos();
         Set<ServerAddress> timedOut = new HashSet<>();
@@ -317,26 +317,26 @@ final class MasterClient implements AutoCloseable {
                     preferred = master;
                     outage.end();
                     return response;
-                } catch (StatusRuntimeException failed) {
-                    if (!isRetryable(failed)) {
+                } catch (StatusRuntimeException e) {
+                    if (!isRetryable(e)) {
                         outage.end();
-                        throw failure(what, master, failed);
+                        throw failure(description, master, e);
                     }
-                    last = failed;
+                    last = e;
                     // Evict the channel now: its state lags behind the failure, so the next call would otherwise fail
                     // on it too.
-                    if (ConnectFailures.isUnconnected(failed.getStatus())) channels.forget(master);
-                    if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                    if (ConnectFailures.isUnconnected(e.getStatus())) channels.evict(master);
+                    if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
                         timedOut.add(master);
                         follower.reportTimeout(master);
                     }
-                    if (failed.getStatus().getCode() == Status.Code.UNAVAILABLE)
-                        leaderHint(master, failed).ifPresent(round::tryLeader);
+                    if (e.getStatus().getCode() == Status.Code.UNAVAILABLE)
+                        leaderHint(master, e).ifPresent(round::tryLeader);
                 }
             }
             Optional<Duration> wait = retry.waitAfter(tries, elapsed(startNanos));
-            if (wait.isEmpty()) throw noMasterAvailable(what, retryTimeout, last);
-            Sleeper.of(wait.get(), what);
+            if (wait.isEmpty()) throw noMasterAvailable(description, retryTimeout, last);
+            Sleeper.of(wait.get(), description);
         }
     }
 
@@ -362,19 +362,22 @@ final class MasterClient implements AutoCloseable {
     private Optional<ServerAddress> leaderHint(ServerAddress master, StatusRuntimeException failed) {
         if (!NotLeader.is(failed.getStatus())) return Optional.empty();
         try {
-            String named = stub(master, limit(HINT_TIMEOUT))
+            String reportedLeader = stub(master, limit(HINT_TIMEOUT))
                     .getMasterConfiguration(GetMasterConfigurationRequest.getDefaultInstance())
                     .getLeader();
-            return named.isEmpty() ? Optional.empty() : Optional.of(ServerAddress.parse(named));
-        } catch (StatusRuntimeException | IllegalArgumentException unknown) {
+            return reportedLeader.isEmpty() ? Optional.empty() : Optional.of(ServerAddress.parse(reportedLeader));
+        } catch (StatusRuntimeException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    private KelpException noMasterAvailable(String what, Duration retryTimeout, @Nullable StatusRuntimeException last) {
+    private KelpException noMasterAvailable(
+            String description, Duration retryTimeout, @Nullable StatusRuntimeException last) {
         String reason = last == null ? "no master available" : GrpcStatusText.of(last.getStatus());
         return new KelpException(
-                what + " failed on all masters " + options.masters() + " after retrying for " + retryTimeout.toSeconds() + " s; last error: " + reason + "; check that a master is running and reachable",
+                description + " failed on all masters " + options.masters() + " after retrying for "
+                        + retryTimeout.toSeconds() + " s; last error: " + reason
+                        + "; check that a master is running and reachable",
                 last,
                 KelpException.Reason.UNAVAILABLE);
     }

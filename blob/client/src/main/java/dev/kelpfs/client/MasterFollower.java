@@ -121,7 +121,7 @@ final class MasterFollower implements AutoCloseable {
                 }
                 if (!closed) Thread.sleep(RECONNECT_BACKOFF.toMillis());
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -207,7 +207,7 @@ final class MasterFollower implements AutoCloseable {
             ServerAddress before = reportedLeader;
             try {
                 reportedLeader = ServerAddress.parse(text);
-            } catch (IllegalArgumentException malformed) {
+            } catch (IllegalArgumentException e) {
                 return;
             }
             if (before != null && !before.equals(reportedLeader)) cancel();

@@ -49,8 +49,8 @@ final class MultipartBody {
     private static InputStream open(Content.Repeatable content) {
         try {
             return content.open(0);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -40,13 +40,13 @@ public final class NewFile {
         this.onStored = onStored;
     }
 
-    private static NewFile holding(Content content, String name, Optional<Instant> modified) {
+    private static NewFile withContent(Content content, String name, Optional<Instant> modified) {
         return new NewFile(content, name, "", modified, Map.of(), false, false, bytes -> {});
     }
 
     /** Creates a file from an array, which must not be modified until the upload completes. */
     public static NewFile of(byte[] content) {
-        return holding(new Content.InMemory(content), "", Optional.empty());
+        return withContent(new Content.InMemory(content), "", Optional.empty());
     }
 
     /**
@@ -58,7 +58,7 @@ public final class NewFile {
     public static NewFile of(Path file) throws KelpException {
         LocalFile local = LocalFile.of(file);
         String name = Objects.toString(file.getFileName(), "");
-        return holding(local, name, Optional.of(local.modified()));
+        return withContent(local, name, Optional.of(local.modified()));
     }
 
     /**
@@ -67,7 +67,7 @@ public final class NewFile {
      * buffered. The caller must close the stream.
      */
     public static NewFile of(InputStream content) {
-        return holding(new Content.Once(content), "", Optional.empty());
+        return withContent(new Content.Once(content), "", Optional.empty());
     }
 
     /** Sets the file name returned by reads. Only the last component of a path is used. */

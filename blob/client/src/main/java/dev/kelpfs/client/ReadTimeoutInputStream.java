@@ -148,10 +148,10 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
             close();
             failure = new IOException("no data received for " + timeout.toMillis() + " ms");
             return END;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             close();
-            throw new IOException("read was interrupted", interrupted);
+            throw new IOException("read was interrupted", e);
         }
     }
 

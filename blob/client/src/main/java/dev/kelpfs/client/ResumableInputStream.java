@@ -44,11 +44,12 @@ final class ResumableInputStream extends InputStream {
      * @param isEntireFile whether the body is the whole file
      * @param etag the content checksum; required for resuming
      */
-    ResumableInputStream(InputStream in, long offset, OptionalLong bytes, boolean isWhole, String etag, Reopen reopen) {
+    ResumableInputStream(
+            InputStream in, long offset, OptionalLong bytes, boolean isEntireFile, String etag, Reopen reopen) {
         this.in = in;
         this.position = offset;
         this.end = bytes.isPresent() && !etag.isEmpty() ? offset + bytes.getAsLong() : -1;
-        this.checksum = isWhole ? new CRC32C() : null;
+        this.checksum = isEntireFile ? new CRC32C() : null;
         this.etag = etag;
         this.reopen = reopen;
     }
@@ -70,8 +71,8 @@ final class ResumableInputStream extends InputStream {
                     if (checksum != null) checksum.update(to, offset, count);
                 }
                 return count;
-            } catch (IOException broken) {
-                resume(broken);
+            } catch (IOException e) {
+                resume(e);
             }
         }
     }
@@ -100,8 +101,8 @@ final class ResumableInputStream extends InputStream {
         try {
             rest = reopen.from(ByteRange.of(from, end - from))
                     .orElseThrow(() -> new KelpException("the file was deleted"));
-        } catch (KelpException noReplica) {
-            broken.addSuppressed(noReplica);
+        } catch (KelpException e) {
+            broken.addSuppressed(e);
             throw broken;
         }
         boolean startsThere = rest.status() == 206 ? FileInfoHeaders.offset(rest.headers()) == from : from == 0;
@@ -122,18 +123,18 @@ final class ResumableInputStream extends InputStream {
     private void requireSameStart(CRC32C before) throws IOException {
         CRC32C again = new CRC32C();
         byte[] piece = new byte[PIECE_BYTES];
-        for (long left = position; left > 0; ) {
+        for (long remaining = position; remaining > 0; ) {
             int count;
             try {
-                count = in.readNBytes(piece, 0, (int) Math.min(left, piece.length));
-            } catch (IOException broken) {
-                resume(broken);
+                count = in.readNBytes(piece, 0, (int) Math.min(remaining, piece.length));
+            } catch (IOException e) {
+                resume(e);
                 return;
             }
             if (count == 0)
-                throw new IOException("the other replica has only " + (position - left) + " bytes of the file");
+                throw new IOException("the other replica has only " + (position - remaining) + " bytes of the file");
             again.update(piece, 0, count);
-            left -= count;
+            remaining -= count;
         }
         if (again.getValue() != before.getValue()) {
             throw new IOException("the server that aborted the transfer had sent corrupt data; read the file again");

@@ -17,10 +17,10 @@ record RetryPolicy(Duration timeout) {
      * @param elapsed the time since the first attempt started
      */
     Optional<Duration> waitAfter(int failedRounds, Duration elapsed) {
-        Duration left = timeout.minus(elapsed);
-        if (left.isNegative() || left.isZero()) return Optional.empty();
+        Duration remaining = timeout.minus(elapsed);
+        if (remaining.isNegative() || remaining.isZero()) return Optional.empty();
         double wait = FIRST_WAIT_MILLIS * Math.pow(1.5, failedRounds - 1.0);
-        Duration after = Duration.ofMillis((long) Math.min(wait, MAX_WAIT_MILLIS));
-        return Optional.of(after.compareTo(left) < 0 ? after : left);
+        Duration delay = Duration.ofMillis((long) Math.min(wait, MAX_WAIT_MILLIS));
+        return Optional.of(delay.compareTo(remaining) < 0 ? delay : remaining);
     }
 }

@@ -9,9 +9,9 @@ final class Sleeper {
     static void of(Duration time, String what) throws KelpException {
         try {
             Thread.sleep(time.toMillis());
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KelpException(what + " was interrupted", interrupted);
+            throw new KelpException(what + " was interrupted", e);
         }
     }
 }

@@ -48,13 +48,13 @@ final class TimeLimit {
      * @param max the upper bound on its length
      */
     TimeLimit atMost(Duration max) {
-        return new TimeLimit(ticker, shorter(left(), max));
+        return new TimeLimit(ticker, shorter(remaining(), max));
     }
 
     /** Returns the remaining time, or zero if it has expired. */
-    Duration left() {
-        Duration left = length.minus(ticker.since(startNanos));
-        return left.isNegative() ? Duration.ZERO : left;
+    Duration remaining() {
+        Duration remaining = length.minus(ticker.since(startNanos));
+        return remaining.isNegative() ? Duration.ZERO : remaining;
     }
 
     /**
@@ -64,6 +64,6 @@ final class TimeLimit {
      * @param max the upper bound on the result
      */
     Duration share(int steps, Duration max) {
-        return shorter(longer(Duration.ofNanos(left().toNanos() / steps), MIN_STEP), max);
+        return shorter(longer(Duration.ofNanos(remaining().toNanos() / steps), MIN_STEP), max);
     }
 }

@@ -98,11 +98,11 @@ final class TokenProvider {
                 last = new IOException(lookUp + " returned " + response.statusCode());
                 if (response.statusCode() == TOO_MANY_REQUESTS || response.statusCode() == UNAVAILABLE)
                     overload = response.statusCode();
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new KelpException("read token request for " + id + " was interrupted", interrupted);
-            } catch (IOException failed) {
-                last = failed;
+                throw new KelpException("read token request for " + id + " was interrupted", e);
+            } catch (IOException e) {
+                last = e;
             }
         }
         String reason = "no master issued a read token for " + id + ": " + last;

@@ -82,7 +82,7 @@ final class VolumeLocationMap {
     }
 
     /** Removes a volume's stale locations, unless they have been updated in the meantime. */
-    synchronized void forget(VolumeId volume, List<Location> stale) {
+    synchronized void invalidate(VolumeId volume, List<Location> stale) {
         if (!find(volume).equals(stale)) return;
         normal.remove(volume.bits());
         erasureCoded.remove(volume.bits());
@@ -113,9 +113,9 @@ final class VolumeLocationMap {
     private static void remove(Map<Integer, Entry> map, int volume, Location server) {
         @Nullable Entry before = map.get(volume);
         if (before == null) return;
-        List<Location> left = without(before.servers, server.url());
-        if (left.isEmpty()) map.remove(volume);
-        else map.put(volume, new Entry(before.generation, left));
+        List<Location> remaining = without(before.servers, server.url());
+        if (remaining.isEmpty()) map.remove(volume);
+        else map.put(volume, new Entry(before.generation, remaining));
     }
 
     private static List<Location> without(List<Location> servers, String url) {

@@ -84,7 +84,7 @@ final class VolumeLocations {
         VolumeLookup result;
         try {
             result = queryMasters(volume, time);
-        } catch (KelpException noMaster) {
+        } catch (KelpException e) {
             return Optional.empty();
         }
         return Optional.of(inReadOrder(reachable(volume, result)));
@@ -112,7 +112,7 @@ final class VolumeLocations {
                 List<Location> followed = locationMap.find(volume);
                 result = lookUp.query(volume, time);
                 pending.result = result;
-                locationMap.forget(volume, followed);
+                locationMap.invalidate(volume, followed);
                 lookedUp.put(volume, servers(volume, result));
             }
             return result;
@@ -137,10 +137,10 @@ final class VolumeLocations {
      */
     private static void await(PendingLookup pending, VolumeId volume, TimeLimit time) throws KelpException {
         try {
-            if (pending.lock.tryLock(time.left().toMillis(), TimeUnit.MILLISECONDS)) return;
-        } catch (InterruptedException interrupted) {
+            if (pending.lock.tryLock(time.remaining().toMillis(), TimeUnit.MILLISECONDS)) return;
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KelpException("lookup of " + volume + " was interrupted", interrupted);
+            throw new KelpException("lookup of " + volume + " was interrupted", e);
         }
         throw KelpException.unavailable(
                 "lookup of " + volume + " timed out; check that a master is running and reachable");

@@ -53,8 +53,8 @@ final class VolumeServerClient {
             String reason;
             try (InputStream in = body) {
                 reason = new String(in.readNBytes(MAX_REASON_BYTES), StandardCharsets.UTF_8).strip();
-            } catch (IOException truncated) {
-                reason = "(error message truncated: " + truncated.getMessage() + ")";
+            } catch (IOException e) {
+                reason = "(error message truncated: " + e.getMessage() + ")";
             }
             return new KelpException(
                     request.method() + " " + request.uri() + " returned " + status
@@ -67,7 +67,7 @@ final class VolumeServerClient {
         public void close() {
             try (InputStream in = body) {
                 in.readNBytes(MAX_REASON_BYTES);
-            } catch (IOException truncated) {
+            } catch (IOException e) {
                 // Ignore: the body was being discarded anyway.
             }
         }
@@ -124,11 +124,11 @@ final class VolumeServerClient {
             HttpResponse<InputStream> response =
                     http.get().send(request, head -> new ReadTimeoutInputStream(idleTimeout));
             return new Response(request, response.statusCode(), response.headers(), response.body());
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new KelpException(request.method() + " " + request.uri() + " was interrupted", interrupted);
-        } catch (IOException failed) {
-            throw new KelpException(request.method() + " " + request.uri() + " failed: " + failed, failed);
+            throw new KelpException(request.method() + " " + request.uri() + " was interrupted", e);
+        } catch (IOException e) {
+            throw new KelpException(request.method() + " " + request.uri() + " failed: " + e, e);
         }
     }
 }

@@ -113,7 +113,7 @@ final class FakeVolumeServer implements AutoCloseable {
                 case "DELETE" -> respond(exchange, cluster.files.remove(path) == null ? 404 : 202, new byte[0]);
                 default -> respond(exchange, 400, new byte[0]);
             }
-        } catch (InterruptedException end) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

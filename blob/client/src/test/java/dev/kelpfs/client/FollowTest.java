@@ -89,7 +89,7 @@ class FollowTest {
                 Await.until(
                         "the leader's locations arrive",
                         LIMIT,
-                        () -> map.known(THREE).size() == 1);
+                        () -> map.cachedLocations(THREE).size() == 1);
                 assertThat(map.leader()).contains(cluster.masterAddress());
                 assertThat(map.isComplete())
                         .as("the leader has not marked the end of its snapshot")
@@ -104,7 +104,7 @@ class FollowTest {
 
                 cluster.stopMaster();
                 Await.until("the leader is lost", LIMIT, () -> map.leader().isEmpty());
-                assertThat(map.known(THREE)).hasSize(1);
+                assertThat(map.cachedLocations(THREE)).hasSize(1);
                 assertThat(map.isComplete()).isTrue();
                 assertThatThrownBy(() -> map.lookUp(List.of(new VolumeId(7)))).isInstanceOf(KelpException.class);
             }
@@ -133,7 +133,7 @@ class FollowTest {
                 Await.until(
                         "what the leader says is known",
                         LIMIT,
-                        () -> map.known(THREE).size() == 1);
+                        () -> map.cachedLocations(THREE).size() == 1);
                 nanos.addAndGet(Duration.ofMillis(1900).toNanos());
                 assertThat(map.isComplete()).isFalse();
                 nanos.addAndGet(Duration.ofMillis(200).toNanos());
@@ -163,7 +163,7 @@ class FollowTest {
                 .containsExactly("b:1");
         map.apply(at("b:1").addDeletedVids(3).build());
         assertThat(urls(map, 3)).containsExactly("c:1");
-        map.forget(THREE, map.find(THREE));
+        map.invalidate(THREE, map.find(THREE));
         assertThat(map.size()).isZero();
     }
 

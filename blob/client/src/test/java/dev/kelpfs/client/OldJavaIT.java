@@ -50,7 +50,7 @@ class OldJavaIT {
     private static boolean is17(Path home) {
         try {
             return Files.readString(home.resolve("release")).contains("JAVA_VERSION=\"17");
-        } catch (IOException none) {
+        } catch (IOException e) {
             return false;
         }
     }

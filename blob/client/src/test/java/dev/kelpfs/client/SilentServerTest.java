@@ -87,7 +87,7 @@ class SilentServerTest {
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(10));
         assertThat(time.share(2, max)).isEqualTo(Duration.ofSeconds(10));
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(21));
-        assertThat(time.left()).isZero();
+        assertThat(time.remaining()).isZero();
         assertThat(time.share(1, max)).as("final attempt").isEqualTo(Duration.ofSeconds(1));
     }
 
@@ -104,8 +104,8 @@ class SilentServerTest {
         CompletableFuture<List<Location>> first = CompletableFuture.supplyAsync(() -> {
             try {
                 return locations.find(THREE, TimeLimit.ofRead(options));
-            } catch (KelpException failed) {
-                throw new IllegalStateException(failed);
+            } catch (KelpException e) {
+                throw new IllegalStateException(e);
             }
         });
         lookupStarted.await();
@@ -148,8 +148,8 @@ class SilentServerTest {
                 (volume, time) -> {
                     try {
                         return response.get();
-                    } catch (InterruptedException interrupted) {
-                        throw new IllegalStateException(interrupted);
+                    } catch (InterruptedException e) {
+                        throw new IllegalStateException(e);
                     }
                 },
                 new Random(1));

@@ -127,7 +127,7 @@ final class ClusterController implements AutoCloseable {
 
     private volatile boolean closed;
     /** Set once every server that was up at the start of this term has reconnected or been marked down. */
-    private volatile boolean noneAwaited;
+    private volatile boolean allServersAccountedFor;
 
     /**
      * Creates the components for a term.
@@ -380,8 +380,9 @@ final class ClusterController implements AutoCloseable {
     boolean expectsUnknownVolumes() {
         if (isAdopting() && ticker.since(lastJoinNanos).compareTo(GrowthReadiness.DEFAULT.adoptionWait()) < 0)
             return true;
-        if (!noneAwaited) noneAwaited = registeredUp.stream().noneMatch(this::isAwaited);
-        return !noneAwaited;
+        if (!allServersAccountedFor)
+            allServersAccountedFor = registeredUp.stream().noneMatch(this::isAwaited);
+        return !allServersAccountedFor;
     }
 
     /** Returns whether the server was up before this term and has neither reconnected nor been marked down. */

@@ -130,7 +130,7 @@ final class LeaderLifecycle implements AutoCloseable {
                     lock.unlock();
                 }
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             end();
         }
     }
@@ -161,12 +161,12 @@ final class LeaderLifecycle implements AutoCloseable {
                     term,
                     ticker.since(electedNanos).toMillis());
             return true;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             LOG.warn(
                     "This master was elected for term {}, but cannot start it yet: {}",
                     term,
-                    String.valueOf(failed.getMessage()));
-            LOG.debug("Cause of the failure to start the term", failed);
+                    String.valueOf(e.getMessage()));
+            LOG.debug("Cause of the failure to start the term", e);
             return false;
         }
     }
@@ -182,7 +182,7 @@ final class LeaderLifecycle implements AutoCloseable {
         worker.interrupt();
         try {
             worker.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -136,7 +136,7 @@ final class LeaderRouter {
     private @Nullable LeaderTerm awaitTerm() {
         try {
             return lifecycle.awaitCurrentTerm();
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return null;
         }

@@ -177,7 +177,7 @@ final class MasterEndpoints {
         standby.start();
         try {
             lifecycle.awaitFirstCheck();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while the master was becoming leader");
         }
@@ -191,7 +191,7 @@ final class MasterEndpoints {
         try {
             StartupQuietPeriod.await(log, ticker);
             httpForwarder.warmUp();
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -24,7 +24,7 @@ public final class MasterFollowerServer {
     public static Server start(MasterFollowerConfig config, ServerEnvironment environment) throws IOException {
         return Server.start("master.follower", config.server(), environment, server -> {
             TokenKey writeTokens = server.access().volumeWrites();
-            FollowerVolumeMap volumes = server.addPart(FollowerVolumeMap.follow(
+            FollowerVolumeMap volumes = server.addComponent(FollowerVolumeMap.follow(
                     config.masters(), server.address(), server.channels(), environment.ticker()));
             server.grpc(new MasterFollowerService(
                     volumes, writeTokens, server.channels(), environment.clock(), server.threads()));

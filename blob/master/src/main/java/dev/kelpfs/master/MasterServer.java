@@ -64,9 +64,9 @@ public final class MasterServer {
                 environment.random(),
                 server.dedicatedChannels(),
                 server.threads());
-        boolean alone = setting.isStandalone();
-        MasterQuorum masters = server.addPart(MasterQuorum.open(setting));
-        UploadForwarder uploads = server.addPart(new UploadForwarder(
+        boolean standalone = setting.isStandalone();
+        MasterQuorum masters = server.addComponent(MasterQuorum.open(setting));
+        UploadForwarder uploads = server.addComponent(new UploadForwarder(
                 server.threads(), environment.random(), environment.tls().outgoing()));
         MasterEndpoints endpoints = new MasterEndpoints(
                 new LeaderTerm.Shared(
@@ -87,11 +87,11 @@ public final class MasterServer {
                         environment.tls().outgoing()),
                 masters,
                 address);
-        server.addPart(endpoints.forward());
-        server.addPart(endpoints.standby());
+        server.addComponent(endpoints.forward());
+        server.addComponent(endpoints.standby());
         endpoints.start();
-        server.addPart(endpoints.terms());
-        server.addPart(endpoints.leaderStreams());
+        server.addComponent(endpoints.terms());
+        server.addComponent(endpoints.leaderStreams());
 
         server.nonBlocking(SeaweedService.NON_BLOCKING);
         server.nonBlocking(RaftTransportService.NON_BLOCKING);
@@ -104,15 +104,17 @@ public final class MasterServer {
         masters.start();
         // Shutdown order: transfer leadership, then close the streams, so that closing the ports does not have to wait
         // for them.
-        server.addPart(endpoints.leaderStreams());
-        server.addPart(endpoints.terms());
-        server.addPart(masters::transferLeadership);
+        server.addComponent(endpoints.leaderStreams());
+        server.addComponent(endpoints.terms());
+        server.addComponent(masters::transferLeadership);
         server.onLeave(masters::transferLeadership);
 
-        if (!alone) server.threads().execute(endpoints::warmUpForwarding);
+        if (!standalone) server.threads().execute(endpoints::warmUpForwarding);
         LOG.info(
                 "The master {}; its state is in {}",
-                alone ? "leads cluster " + masters.log().read(MasterState::clusterId) : "is one of the peers " + peers,
+                standalone
+                        ? "leads cluster " + masters.log().read(MasterState::clusterId)
+                        : "is one of the peers " + peers,
                 directory);
     }
 
@@ -120,12 +122,13 @@ public final class MasterServer {
         List<ServerAddress> peers;
         try {
             peers = PeerList.of(self, settings.addresses(), MasterServer::resolve);
-        } catch (IllegalArgumentException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
         }
         if (peers.size() % 2 == 0) {
             LOG.warn(
-                    "{} masters tolerate the loss of only {}, the same as a cluster of {};" + " use an odd number, usually three or five",
+                    "{} masters tolerate the loss of only {}, the same as a cluster of {};"
+                            + " use an odd number, usually three or five",
                     peers.size(),
                     peers.size() / 2 - 1,
                     peers.size() - 1);
@@ -139,7 +142,7 @@ public final class MasterServer {
             return Arrays.stream(InetAddress.getAllByName(host))
                     .map(InetAddress::getHostAddress)
                     .collect(Collectors.toSet());
-        } catch (UnknownHostException unresolved) {
+        } catch (UnknownHostException e) {
             return Set.of();
         }
     }

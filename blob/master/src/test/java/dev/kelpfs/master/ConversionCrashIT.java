@@ -129,8 +129,8 @@ class ConversionCrashIT {
         try {
             masters.startOn(disk, 0, step, 0, 1, 2);
             masters.stop(0);
-        } catch (IOException dead) {
-            assertThat(disk.hasCrashed()).as("crashed as planned: %s", dead).isTrue();
+        } catch (IOException e) {
+            assertThat(disk.hasCrashed()).as("crashed as planned: %s", e).isTrue();
         }
         return disk.hasCrashed();
     }
@@ -145,7 +145,7 @@ class ConversionCrashIT {
                     return Optional.of(FileId.parse(masters.grpc(0).assign(one).getFid())
                             .key()
                             .bits());
-                } catch (StatusRuntimeException notYet) {
+                } catch (StatusRuntimeException e) {
                     return Optional.<Long>empty();
                 }
             });

@@ -151,7 +151,7 @@ class ErasureCodedVolumesIT {
             Await.until("the change is committed", Await.MAX_TIMEOUT, () -> {
                 try {
                     return forget(harness, url, false) == 3;
-                } catch (StatusRuntimeException rejected) {
+                } catch (StatusRuntimeException e) {
                     return false;
                 }
             });

@@ -146,7 +146,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
         // Ignore responses from older streams.
         int number = streams.incrementAndGet();
         SeaweedGrpc.SeaweedStub stub = SeaweedGrpc.newStub(channels.to(master));
-        if (!unserved.isEmpty()) stub = stub.withInterceptors(KelpPeerHeader.announced());
+        if (!unserved.isEmpty()) stub = stub.withInterceptors(KelpPeerHeader.announcer());
         StreamObserver<Heartbeat> opened = stub.sendHeartbeat(new StreamObserver<>() {
             @Override
             public void onNext(HeartbeatResponse response) {
@@ -184,7 +184,7 @@ final class FakeVolumeServer extends VolumeServerGrpc.VolumeServerImplBase imple
                                 .build());
                 }
             }
-        } catch (InterruptedException | IllegalStateException over) {
+        } catch (InterruptedException | IllegalStateException e) {
             // The master closed the stream.
         }
     }

@@ -134,11 +134,11 @@ class ForgetServerIT {
             assertThat(harness.get("/vol/grow?count=1&collection=pics").statusCode())
                     .isEqualTo(200);
             StreamObserver<KeepConnectedRequest> kelp =
-                    connect(harness, KelpPeerHeader.announced(0xcafe), "main", "10.0.0.1:8888.18888");
+                    connect(harness, KelpPeerHeader.announcer(0xcafe), "main", "10.0.0.1:8888.18888");
             StreamObserver<KeepConnectedRequest> copy =
-                    connect(harness, KelpPeerHeader.announced(7), "main", "10.0.0.2:8888");
+                    connect(harness, KelpPeerHeader.announcer(7), "main", "10.0.0.2:8888");
             StreamObserver<KeepConnectedRequest> seaweed =
-                    connect(harness, KelpPeerHeader.announced(), "", "10.0.0.3:8888");
+                    connect(harness, KelpPeerHeader.announcer(), "", "10.0.0.3:8888");
             Await.until(
                     "all filers are registered",
                     Await.MAX_TIMEOUT,
@@ -162,7 +162,7 @@ class ForgetServerIT {
                     .contains("10.0.0.1:8888 in group main", "10.0.0.3:8888,", "cluster.forget -filer=");
 
             // A filer is identified by its store, regardless of its address and group.
-            connect(harness, KelpPeerHeader.announced(0xcafe), "moved", "10.0.0.9:8888");
+            connect(harness, KelpPeerHeader.announcer(0xcafe), "moved", "10.0.0.9:8888");
             Await.until(
                     "the filer is back online",
                     Await.MAX_TIMEOUT,

@@ -181,7 +181,7 @@ class GrowingMasterIT {
                 return Optional.of(FileId.parse(masters.grpc(index)
                         .assign(AssignRequest.newBuilder().setCount(1).build())
                         .getFid()));
-            } catch (StatusRuntimeException notYet) {
+            } catch (StatusRuntimeException e) {
                 return Optional.<FileId>empty();
             }
         });

@@ -56,7 +56,7 @@ class MasterFollowerServerIT {
     private Server follower(ThreeMasters masters) throws IOException {
         List<ServerAddress> all = List.of(masters.address(0), masters.address(1), masters.address(2));
         return MasterFollowerServer.start(
-                new MasterFollowerConfig(new ServerSettings(HOST, Listeners.anywhere(HOST)), all),
+                new MasterFollowerConfig(new ServerSettings(HOST, Listeners.ephemeral(HOST)), all),
                 new ServerEnvironment(
                         InstantSource.system(),
                         ticker,
@@ -102,7 +102,7 @@ class MasterFollowerServerIT {
                     return Optional.of(masters.grpc(first)
                             .assign(AssignRequest.newBuilder().setCount(1).build())
                             .getFid());
-                } catch (StatusRuntimeException notYet) {
+                } catch (StatusRuntimeException e) {
                     return Optional.<String>empty();
                 }
             });

@@ -65,7 +65,7 @@ final class MasterHarness implements AutoCloseable {
 
     private Server startMaster() throws IOException {
         MasterConfig config = MasterConfig.defaults("127.0.0.1", Path.of("/mdir"))
-                .withListeners(Listeners.anywhere("127.0.0.1"))
+                .withListeners(Listeners.ephemeral("127.0.0.1"))
                 .withVolumes(1024, false);
         return MasterServer.start(
                 settings.apply(config),

@@ -422,8 +422,8 @@ class MasterServerIT {
     private void connect(String id) {
         try {
             harness.connected(id, "r1", 20);
-        } catch (Exception failed) {
-            throw new IllegalStateException(failed);
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -434,8 +434,8 @@ class MasterServerIT {
     private HttpResponse<String> get(String target) {
         try {
             return harness.get(target);
-        } catch (Exception failed) {
-            throw new IllegalStateException(failed);
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
         }
     }
 }

@@ -127,7 +127,7 @@ class StreamsIT {
         BlockingQueue<KeepConnectedResponse> kelpClient = new LinkedBlockingQueue<>();
         BlockingQueue<KeepConnectedResponse> seaweedClient = new LinkedBlockingQueue<>();
         harness.asyncGrpc()
-                .withInterceptors(KelpPeerHeader.announced())
+                .withInterceptors(KelpPeerHeader.announcer())
                 .keepConnected(new Recorder<>(kelpClient, new LinkedBlockingQueue<>()))
                 .onNext(KeepConnectedRequest.newBuilder()
                         .setClientType("client")

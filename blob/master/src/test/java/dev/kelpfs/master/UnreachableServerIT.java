@@ -137,8 +137,8 @@ class UnreachableServerIT {
         while (true) {
             try {
                 return assign(collection, replication);
-            } catch (StatusRuntimeException rejected) {
-                if (rejected.getStatus().getCode() != Status.Code.RESOURCE_EXHAUSTED) throw rejected;
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.RESOURCE_EXHAUSTED) throw e;
             }
         }
     }

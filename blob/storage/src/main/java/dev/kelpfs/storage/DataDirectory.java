@@ -119,9 +119,9 @@ final class DataDirectory {
                     disk.space(options.path()));
             directory.checkSpace();
             return directory;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             lock.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -159,11 +159,11 @@ final class DataDirectory {
         }
         for (VolumeName name : found.names()) {
             if (found.erasureCoded().contains(name)) continue;
-            VolumeName taken = names.putIfAbsent(name.id(), name);
-            if (taken != null) {
+            VolumeName existing = names.putIfAbsent(name.id(), name);
+            if (existing != null) {
                 reject(
                         name,
-                        "the directory also contains " + taken
+                        "the directory also contains " + existing
                                 + ", which has the same volume id; move one of them elsewhere");
             }
         }
@@ -172,13 +172,13 @@ final class DataDirectory {
             try {
                 if (found.plain().contains(name.toString())) mounted(VolumeOpener.openPlain(context, files(name)));
                 else mount(name);
-            } catch (VolumeRejectedException rejection) {
-                reject(name, String.valueOf(rejection.getMessage()));
-            } catch (IOException failed) {
-                reject(name, "failed to open: " + failed.getMessage());
-            } catch (RuntimeException | Error unexpected) {
-                LOG.error("unexpected error opening volume {} in {}", name, options.path(), unexpected);
-                reject(name, "failed to open: " + unexpected);
+            } catch (VolumeRejectedException e) {
+                reject(name, String.valueOf(e.getMessage()));
+            } catch (IOException e) {
+                reject(name, "failed to open: " + e.getMessage());
+            } catch (RuntimeException | Error e) {
+                LOG.error("unexpected error opening volume {} in {}", name, options.path(), e);
+                reject(name, "failed to open: " + e);
             }
         });
     }
@@ -299,8 +299,8 @@ final class DataDirectory {
         try {
             space = disk.space(options.path());
             return true;
-        } catch (IOException failed) {
-            LOG.warn("failed to read the free space of {}: {}", options.path(), failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("failed to read the free space of {}: {}", options.path(), e.getMessage());
             return false;
         }
     }
@@ -339,7 +339,7 @@ final class DataDirectory {
                 fullBelowBytes = space.freeBytes() + space.totalBytes() / FULL_RECOVERY_DIVISOR;
                 applySpace();
             });
-        } catch (RejectedExecutionException busy) {
+        } catch (RejectedExecutionException e) {
             LOG.debug(
                     "disk queue for {} is full; deferring the space check to the next out-of-space write",
                     options.path());
@@ -378,19 +378,19 @@ final class DataDirectory {
     }
 
     /** Returns the current volume limit of this directory, based on the configured maximum or the free space. */
-    int effectiveMaxVolumes(long sizeLimitBytes, boolean reserving) {
+    int effectiveMaxVolumes(long sizeLimitBytes, boolean preallocating) {
         int mounted = volumes.size();
         if (low) return mounted;
         if (options.maxVolumes() > 0) return options.maxVolumes();
         long reserved = 0;
-        if (!reserving) {
+        if (!preallocating) {
             for (Volume volume : volumes.values()) {
                 if (!volume.readOnly().isWritable()) continue;
                 reserved += Math.max(
                         0,
                         sizeLimitBytes
-                                - volume.numbers().datBytes()
-                                - volume.numbers().idxBytes());
+                                - volume.stats().datBytes()
+                                - volume.stats().idxBytes());
             }
         }
         long more = Math.max(0, space.freeBytes() - reserved) / sizeLimitBytes;
@@ -404,7 +404,7 @@ final class DataDirectory {
      * @param shardSlots slots occupied by shards; masters subtract these from the maximum, so they are added back when
      *     the maximum is derived from free space
      */
-    DirectoryReport report(long sizeLimitBytes, boolean reserving, int unreported, int shardSlots) {
+    DirectoryReport report(long sizeLimitBytes, boolean preallocating, int unreported, int shardSlots) {
         int measured = low || options.maxVolumes() == 0 ? shardSlots : 0;
         return new DirectoryReport(
                 diskId,
@@ -413,7 +413,7 @@ final class DataDirectory {
                 uuid,
                 options.tags(),
                 volumes.size(),
-                Math.max(0, effectiveMaxVolumes(sizeLimitBytes, reserving) + measured - unreported),
+                Math.max(0, effectiveMaxVolumes(sizeLimitBytes, preallocating) + measured - unreported),
                 space,
                 low,
                 List.copyOf(rejected.values()));
@@ -433,8 +433,8 @@ final class DataDirectory {
             threads.forEach(List.copyOf(volumes.values()), volume -> {
                 try {
                     volume.unmount(true);
-                } catch (IOException failed) {
-                    LOG.error("{}: recent writes may not survive a power loss: {}", volume, failed.getMessage());
+                } catch (IOException e) {
+                    LOG.error("{}: recent writes may not survive a power loss: {}", volume, e.getMessage());
                 }
             });
             volumes.clear();

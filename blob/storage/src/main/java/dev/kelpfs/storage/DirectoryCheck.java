@@ -20,8 +20,8 @@ public final class DirectoryCheck {
         try {
             disk.list(directory);
             return Optional.empty();
-        } catch (IOException failed) {
-            return Optional.of("cannot read data directory " + directory + ": " + failed.getMessage());
+        } catch (IOException e) {
+            return Optional.of("cannot read data directory " + directory + ": " + e.getMessage());
         }
     }
 

@@ -32,9 +32,9 @@ public final class DirectoryLock {
         while (true) {
             try {
                 return environment.disk().lock(file, owner);
-            } catch (LockHeldException held) {
+            } catch (LockHeldException e) {
                 boolean interrupted = Thread.currentThread().isInterrupted();
-                if (interrupted || environment.ticker().since(start).compareTo(wait) >= 0) throw held;
+                if (interrupted || environment.ticker().since(start).compareTo(wait) >= 0) throw e;
                 LockSupport.parkNanos(RETRY_INTERVAL_NANOS);
             }
         }

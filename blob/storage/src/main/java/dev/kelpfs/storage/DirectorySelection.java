@@ -19,7 +19,7 @@ sealed interface DirectorySelection {
     record None(String detail) implements DirectorySelection {}
 
     static DirectorySelection of(
-            List<DataDirectory> directories, NewVolume request, long sizeLimitBytes, boolean reserving)
+            List<DataDirectory> directories, NewVolume request, long sizeLimitBytes, boolean preallocating)
             throws IOException {
         VolumeName name = request.name();
         List<DataDirectory> holders = new ArrayList<>();
@@ -36,7 +36,7 @@ sealed interface DirectorySelection {
                 .stream()
                         .filter(directory -> {
                             Optional<String> rejection =
-                                    rejectionReason(directory, request.diskType(), 0, sizeLimitBytes, reserving);
+                                    rejectionReason(directory, request.diskType(), 0, sizeLimitBytes, preallocating);
                             rejection.ifPresent(
                                     reason -> reasons.add(directory.options().path() + reason));
                             return rejection.isEmpty();
@@ -53,7 +53,7 @@ sealed interface DirectorySelection {
      * @param removedVolumes number of volumes being removed to make space for the new one
      */
     static Optional<String> rejectionReason(
-            DataDirectory directory, DiskType type, int removedVolumes, long sizeLimitBytes, boolean reserving) {
+            DataDirectory directory, DiskType type, int removedVolumes, long sizeLimitBytes, boolean preallocating) {
         DataDirectoryOptions options = directory.options();
         if (!options.diskType().equals(type)) {
             return Optional.of(
@@ -61,7 +61,7 @@ sealed interface DirectorySelection {
         }
         if (directory.isLow()) return Optional.of(" fell below its minimum free space of " + options.minFreeSpace());
         int mounted = directory.volumes().size();
-        if (mounted - removedVolumes < directory.effectiveMaxVolumes(sizeLimitBytes, reserving))
+        if (mounted - removedVolumes < directory.effectiveMaxVolumes(sizeLimitBytes, preallocating))
             return Optional.empty();
         return Optional.of(" is at its limit of " + mounted + " volumes");
     }

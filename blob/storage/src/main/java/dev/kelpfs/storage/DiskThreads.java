@@ -52,8 +52,8 @@ final class DiskThreads implements Executor, AutoCloseable {
         int extraThreads = Math.min(threads, items.size() - 1);
         try {
             for (int i = 0; i < extraThreads; i++) pool.execute(shared::processItems);
-        } catch (RejectedExecutionException | OutOfMemoryError saturated) {
-            LOG.debug("no threads available for {} more tasks: {}", items.size(), saturated.getMessage());
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            LOG.debug("no threads available for {} more tasks: {}", items.size(), e.getMessage());
         }
         shared.processItems();
         shared.await();
@@ -65,7 +65,7 @@ final class DiskThreads implements Executor, AutoCloseable {
         pool.shutdown();
         try {
             if (!pool.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) pool.shutdownNow();
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -66,11 +66,11 @@ public final class IncomingVolume implements AutoCloseable {
     public void close() {
         try {
             incoming.remove();
-        } catch (IOException failed) {
+        } catch (IOException e) {
             LOG.warn(
                     "failed to delete {} from an incomplete copy; it will be deleted on the next start: {}",
                     files().dat(),
-                    failed.getMessage());
+                    e.getMessage());
         } finally {
             store.ended(this);
         }

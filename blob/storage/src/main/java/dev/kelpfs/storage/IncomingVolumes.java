@@ -43,7 +43,7 @@ final class IncomingVolumes {
         store.volume(volume.id()).ifPresent(old -> old.setBeingReplaced(false));
     }
 
-    ReceiveResult receive(VolumeName name, DiskType type, long bytes, long sizeLimitBytes, boolean reserving)
+    ReceiveResult receive(VolumeName name, DiskType type, long bytes, long sizeLimitBytes, boolean preallocating)
             throws IOException {
         if (has(name.id()))
             return new ReceiveResult.Conflict("this server is already receiving a copy of volume " + name.id());
@@ -61,7 +61,7 @@ final class IncomingVolumes {
         Optional<DataDirectory> chosen = directories.stream()
                 .filter(directory -> {
                     Optional<String> rejection =
-                            rejectionReason(directory, name.id(), type, bytes, sizeLimitBytes, reserving);
+                            rejectionReason(directory, name.id(), type, bytes, sizeLimitBytes, preallocating);
                     rejection.ifPresent(
                             reason -> reasons.add(directory.options().path() + reason));
                     return rejection.isEmpty();
@@ -69,8 +69,8 @@ final class IncomingVolumes {
                 // Prefer the directory that already has the volume, so that it is replaced atomically.
                 .min(Comparator.comparing((DataDirectory directory) ->
                                 !directory.volumes().containsKey(name.id()))
-                        .thenComparingInt(directory ->
-                                directory.volumes().size() - directory.effectiveMaxVolumes(sizeLimitBytes, reserving)));
+                        .thenComparingInt(directory -> directory.volumes().size()
+                                - directory.effectiveMaxVolumes(sizeLimitBytes, preallocating)));
         if (chosen.isEmpty()) {
             return new ReceiveResult.NoSpace("no space left for disk type " + type.readable() + " and " + bytes
                     + " bytes: " + String.join("; ", reasons));
@@ -84,9 +84,14 @@ final class IncomingVolumes {
     }
 
     private static Optional<String> rejectionReason(
-            DataDirectory directory, VolumeId id, DiskType type, long bytes, long sizeLimitBytes, boolean reserving) {
+            DataDirectory directory,
+            VolumeId id,
+            DiskType type,
+            long bytes,
+            long sizeLimitBytes,
+            boolean preallocating) {
         boolean replaces = directory.volumes().containsKey(id);
-        return DirectorySelection.rejectionReason(directory, type, replaces ? 1 : 0, sizeLimitBytes, reserving)
+        return DirectorySelection.rejectionReason(directory, type, replaces ? 1 : 0, sizeLimitBytes, preallocating)
                 .or(() -> directory.lowSpaceReason(bytes));
     }
 

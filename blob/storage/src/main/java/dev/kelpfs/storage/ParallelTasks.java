@@ -28,9 +28,9 @@ final class ParallelTasks {
             Runnable task = () -> {
                 try {
                     work.on(item);
-                } catch (IOException | RuntimeException | Error failed) {
+                } catch (IOException | RuntimeException | Error e) {
                     synchronized (failures) {
-                        failures.add(failed);
+                        failures.add(e);
                     }
                 }
             };
@@ -38,7 +38,7 @@ final class ParallelTasks {
                 Thread thread = threads.newThread(task);
                 thread.start();
                 started.add(thread);
-            } catch (OutOfMemoryError noThread) {
+            } catch (OutOfMemoryError e) {
                 task.run();
             }
         }
@@ -49,9 +49,9 @@ final class ParallelTasks {
     private static void join(Thread thread) throws IOException {
         try {
             thread.join();
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while loading volumes", stop);
+            throw new IOException("interrupted while loading volumes", e);
         }
     }
 

@@ -40,8 +40,8 @@ final class ParallelWork<T> {
             @Nullable Throwable thrown = null;
             try {
                 work.accept(item);
-            } catch (RuntimeException | Error failed) {
-                thrown = failed;
+            } catch (RuntimeException | Error e) {
+                thrown = e;
             } finally {
                 done(thrown);
             }
@@ -61,7 +61,7 @@ final class ParallelWork<T> {
         while (running > 0) {
             try {
                 wait();
-            } catch (InterruptedException later) {
+            } catch (InterruptedException e) {
                 interrupted = true;
             }
         }

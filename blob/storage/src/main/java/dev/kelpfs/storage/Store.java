@@ -71,7 +71,7 @@ public final class Store implements AutoCloseable {
 
     private volatile long sizeLimitBytes = DEFAULT_VOLUME_SIZE_LIMIT_BYTES;
     private volatile boolean sizeLimitKnown;
-    private volatile boolean reserving;
+    private volatile boolean preallocating;
 
     private final IncomingVolumes incoming;
 
@@ -113,15 +113,15 @@ public final class Store implements AutoCloseable {
             Store store = new Store(environment, List.copyOf(opened), log);
             store.loadNew();
             return store;
-        } catch (IOException | RuntimeException | Error failed) {
+        } catch (IOException | RuntimeException | Error e) {
             for (DataDirectory directory : opened) {
                 try {
                     directory.close();
                 } catch (IOException | RuntimeException | Error suppressed) {
-                    failed.addSuppressed(suppressed);
+                    e.addSuppressed(suppressed);
                 }
             }
-            throw failed;
+            throw e;
         }
     }
 
@@ -183,11 +183,11 @@ public final class Store implements AutoCloseable {
      * Sets the volume size limit announced by the master. The limit is used to derive the maximum volume count and to
      * evaluate expiry.
      */
-    public void volumeSizeLimit(long bytes, boolean reserving) {
+    public void volumeSizeLimit(long bytes, boolean preallocating) {
         if (bytes <= 0) throw new IllegalArgumentException("volume size limit must be positive, got " + bytes);
         this.sizeLimitBytes = bytes;
         this.sizeLimitKnown = true;
-        this.reserving = reserving;
+        this.preallocating = preallocating;
     }
 
     /**
@@ -201,7 +201,7 @@ public final class Store implements AutoCloseable {
         if (mounted != null) return new AllocateResult.AlreadyMounted(mounted);
         if (incoming.has(request.id()))
             return new AllocateResult.Conflict("a copy of this volume is being received from another server");
-        return switch (DirectorySelection.of(directories, request, sizeLimitBytes, reserving)) {
+        return switch (DirectorySelection.of(directories, request, sizeLimitBytes, preallocating)) {
             case DirectorySelection.Conflict(String reason) -> new AllocateResult.Conflict(reason);
             case DirectorySelection.None(String detail) -> new AllocateResult.NoSpace(detail);
             case DirectorySelection.Selected(DataDirectory directory) -> create(directory, request);
@@ -215,8 +215,8 @@ public final class Store implements AutoCloseable {
             unmounted.remove(request.id());
             log.info("created {}", volume);
             return new AllocateResult.Allocated(volume);
-        } catch (VolumeRejectedException rejection) {
-            return new AllocateResult.Conflict(String.valueOf(rejection.getMessage()));
+        } catch (VolumeRejectedException e) {
+            return new AllocateResult.Conflict(String.valueOf(e.getMessage()));
         }
     }
 
@@ -238,8 +238,8 @@ public final class Store implements AutoCloseable {
                     serving.put(id, volume.get());
                     unmounted.remove(id);
                     return new MountResult.Mounted(volume.get());
-                } catch (VolumeRejectedException rejection) {
-                    return new MountResult.Rejected(String.valueOf(rejection.getMessage()));
+                } catch (VolumeRejectedException e) {
+                    return new MountResult.Rejected(String.valueOf(e.getMessage()));
                 }
             }
         }
@@ -276,11 +276,11 @@ public final class Store implements AutoCloseable {
         Volume volume = serving.get(id);
         if (volume == null) return false;
         VolumeFiles now = volume.files();
-        VolumeFiles wanted = directoryOf(volume).files(now.name());
-        if (now.indexDirectory().equals(wanted.indexDirectory())) return true;
+        VolumeFiles target = directoryOf(volume).files(now.name());
+        if (now.indexDirectory().equals(target.indexDirectory())) return true;
         unmount(id);
         try {
-            IndexRelocation.run(environment.disk(), now, wanted);
+            IndexRelocation.run(environment.disk(), now, target);
         } finally {
             mount(id);
         }
@@ -295,7 +295,7 @@ public final class Store implements AutoCloseable {
      * @throws IOException on a disk error
      */
     public synchronized ReceiveResult receive(VolumeName name, DiskType type, long bytes) throws IOException {
-        return incoming.receive(name, type, bytes, sizeLimitBytes, reserving);
+        return incoming.receive(name, type, bytes, sizeLimitBytes, preallocating);
     }
 
     /**
@@ -353,8 +353,8 @@ public final class Store implements AutoCloseable {
             incoming.deleted(name -> name.id().equals(id));
             return new DeleteVolumeResult.NotFound();
         }
-        VolumeStats numbers = mounted.numbers();
-        long live = Math.max(0, numbers.files() - numbers.deleted());
+        VolumeStats stats = mounted.stats();
+        long live = Math.max(0, stats.files() - stats.deleted());
         if (onlyEmpty && live > 0) return new DeleteVolumeResult.NotEmpty(live);
         incoming.deleted(name -> name.id().equals(id));
         serving.remove(id);
@@ -413,9 +413,9 @@ public final class Store implements AutoCloseable {
         List<VolumeId> deleted = new ArrayList<>();
         for (Volume volume : volumes()) {
             Predicate<VolumeStats> hasExpired =
-                    numbers -> isExpired(volume, numbers, now) && VolumeExpiry.isDeletable(volume.ttl(), numbers, now);
+                    stats -> isExpired(volume, stats, now) && VolumeExpiry.isDeletable(volume.ttl(), stats, now);
             // Re-check the expiry with writes blocked, since a concurrent write would extend it.
-            if (!hasExpired.test(volume.numbers()) || !volume.unmountIf(hasExpired)) continue;
+            if (!hasExpired.test(volume.stats()) || !volume.unmountIf(hasExpired)) continue;
             log.info("{} has expired (TTL {})", volume, volume.ttl());
             delete(volume.id(), false);
             deleted.add(volume.id());
@@ -424,8 +424,8 @@ public final class Store implements AutoCloseable {
         return deleted;
     }
 
-    private boolean isExpired(Volume volume, VolumeStats numbers, long nowEpochSeconds) {
-        return VolumeExpiry.isExpired(volume.ttl(), numbers, sizeLimitKnown ? sizeLimitBytes : 0, nowEpochSeconds);
+    private boolean isExpired(Volume volume, VolumeStats stats, long nowEpochSeconds) {
+        return VolumeExpiry.isExpired(volume.ttl(), stats, sizeLimitKnown ? sizeLimitBytes : 0, nowEpochSeconds);
     }
 
     /** Returns a snapshot of the store for heartbeats and the status page. Does not access the disk. */
@@ -437,9 +437,9 @@ public final class Store implements AutoCloseable {
         Map<DataDirectory, Integer> unreported = new HashMap<>();
         long maxKey = 0;
         for (Volume volume : serving.values()) {
-            long key = volume.numbers().maxKey();
+            long key = volume.stats().maxKey();
             if (Long.compareUnsigned(key, maxKey) > 0) maxKey = key;
-            boolean hasExpired = isExpired(volume, volume.numbers(), now);
+            boolean hasExpired = isExpired(volume, volume.stats(), now);
             if (!hasExpired && !volume.isQuarantined()) {
                 announced.put(volume.id(), report(volume));
                 continue;
@@ -451,22 +451,22 @@ public final class Store implements AutoCloseable {
         List<DirectoryReport> disks = directories.stream()
                 .map(directory -> directory.report(
                         sizeLimitBytes,
-                        reserving,
+                        preallocating,
                         unreported.getOrDefault(directory, 0),
                         shardSlots(ecReports, directory.diskId())))
                 .toList();
-        Set<VolumeId> taken = new TreeSet<>();
-        for (DataDirectory directory : directories) taken.addAll(directory.rejectedIds());
-        taken.addAll(unmounted);
-        taken.removeAll(serving.keySet());
+        Set<VolumeId> unservedIds = new TreeSet<>();
+        for (DataDirectory directory : directories) unservedIds.addAll(directory.rejectedIds());
+        unservedIds.addAll(unmounted);
+        unservedIds.removeAll(serving.keySet());
         List<VolumeId> deletedIds = deleted.stream()
-                .filter(id -> !taken.contains(id) && !serving.containsKey(id))
+                .filter(id -> !unservedIds.contains(id) && !serving.containsKey(id))
                 .toList();
         return new StoreReport(
                 List.copyOf(announced.values()),
                 expired,
                 withheld,
-                List.copyOf(taken),
+                List.copyOf(unservedIds),
                 deletedIds,
                 disks,
                 ecReports,
@@ -485,22 +485,22 @@ public final class Store implements AutoCloseable {
     /** Returns the report for one volume. */
     public VolumeReport report(Volume volume) {
         DataDirectory directory = directoryOf(volume);
-        VolumeStats numbers = volume.numbers();
+        VolumeStats stats = volume.stats();
         return new VolumeReport(
                 volume.id(),
                 volume.collection(),
-                numbers.datBytes(),
-                numbers.fileBytes(),
-                numbers.files(),
-                numbers.deleted(),
-                numbers.deletedBytes(),
+                stats.datBytes(),
+                stats.fileBytes(),
+                stats.files(),
+                stats.deleted(),
+                stats.deletedBytes(),
                 !volume.readOnly().isWritable(),
                 volume.readOnly().writeRejection().orElse(""),
                 volume.placement(),
                 volume.version().number(),
                 volume.ttl(),
-                numbers.revision(),
-                numbers.modifiedEpochSeconds(),
+                stats.revision(),
+                stats.modifiedEpochSeconds(),
                 directory.options().diskType(),
                 directory.diskId());
     }
@@ -521,9 +521,9 @@ public final class Store implements AutoCloseable {
         for (DataDirectory directory : directories) {
             try {
                 directory.close();
-            } catch (IOException failed) {
-                if (first == null) first = failed;
-                else first.addSuppressed(failed);
+            } catch (IOException e) {
+                if (first == null) first = e;
+                else first.addSuppressed(e);
             }
         }
         if (first != null) throw first;

@@ -21,14 +21,14 @@ final class VolumeExpiry {
      * Returns whether all files in the volume have expired, in which case the volume is no longer reported to the
      * master.
      */
-    static boolean isExpired(Ttl ttl, VolumeStats numbers, long sizeLimitBytes, long nowEpochSeconds) {
-        if (ttl.isNone() || sizeLimitBytes == 0 || numbers.datBytes() <= SUPERBLOCK_BYTES) return false;
-        return (nowEpochSeconds - numbers.storedEpochSeconds()) / 60 > ttl.minutes();
+    static boolean isExpired(Ttl ttl, VolumeStats stats, long sizeLimitBytes, long nowEpochSeconds) {
+        if (ttl.isNone() || sizeLimitBytes == 0 || stats.datBytes() <= SUPERBLOCK_BYTES) return false;
+        return (nowEpochSeconds - stats.storedEpochSeconds()) / 60 > ttl.minutes();
     }
 
     /** Returns whether an expired volume may be deleted. A grace period after expiry lets readers finish. */
-    static boolean isDeletable(Ttl ttl, VolumeStats numbers, long nowEpochSeconds) {
+    static boolean isDeletable(Ttl ttl, VolumeStats stats, long nowEpochSeconds) {
         long delayMinutes = Math.min(ttl.minutes() / 10, MAX_DELAY_MINUTES);
-        return nowEpochSeconds > numbers.storedEpochSeconds() + 60 * (ttl.minutes() + delayMinutes);
+        return nowEpochSeconds > stats.storedEpochSeconds() + 60 * (ttl.minutes() + delayMinutes);
     }
 }

@@ -107,8 +107,8 @@ class IncomingVolumeCrashTest {
                 store.accept(incoming);
                 return !disk.hasCrashed();
             }
-        } catch (IOException | IllegalStateException crashed) {
-            if (!disk.hasCrashed()) throw new AssertionError("the copy failed", crashed);
+        } catch (IOException | IllegalStateException e) {
+            if (!disk.hasCrashed()) throw new AssertionError("the copy failed", e);
             return false;
         }
     }

@@ -57,8 +57,8 @@ class ParallelWorkTest {
     private static void await(CountDownLatch latch) {
         try {
             latch.await();
-        } catch (InterruptedException stop) {
-            throw new IllegalStateException(stop);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 

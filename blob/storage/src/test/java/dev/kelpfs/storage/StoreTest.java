@@ -176,8 +176,8 @@ class StoreTest {
         Thread stopping = Thread.ofPlatform().start(() -> {
             try {
                 store.close();
-            } catch (IOException failed) {
-                throw new IllegalStateException(failed);
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
             }
         });
         StoreOptions withLockTimeout = new StoreOptions(
@@ -323,8 +323,8 @@ class StoreTest {
         try (DiskFile file = disk.open(path, Open.CREATE)) {
             file.truncate(0);
             file.write(ByteBuffer.wrap(bytes), 0);
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -52,7 +52,7 @@ final class Deregistration implements AutoCloseable {
         master.leave();
     }
 
-    private void awaitQuiet() throws InterruptedException {
+    private void awaitDrain() throws InterruptedException {
         long quietSinceNanos = ticker.nanos();
         long seen = requests.getAsLong();
         while (ticker.since(deregisteredNanos).compareTo(drainTimeout) < 0
@@ -71,8 +71,8 @@ final class Deregistration implements AutoCloseable {
         if (!wasRegistered || !drainTimeout.isPositive()) return;
         LOG.info("deregistered from the master; draining requests for up to {} s", drainTimeout.toSeconds());
         try {
-            awaitQuiet();
-        } catch (InterruptedException interrupted) {
+            awaitDrain();
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

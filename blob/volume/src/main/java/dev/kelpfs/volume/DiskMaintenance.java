@@ -71,7 +71,7 @@ final class DiskMaintenance implements AutoCloseable {
         task.close();
         try {
             if (vacuumThread.isPresent()) vacuumThread.get().join(STOP_TIMEOUT);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -93,9 +93,9 @@ final class DiskMaintenance implements AutoCloseable {
             store.checkSpace();
             boolean changed = store.checkPresence();
             if (!store.deleteExpired().isEmpty() || changed) volumesChanged.run();
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             // A failure here must not hold up the other checks.
-            LOG.error("periodic disk check failed", failed);
+            LOG.error("periodic disk check failed", e);
         }
     }
 }

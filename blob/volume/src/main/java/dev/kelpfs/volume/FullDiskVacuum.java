@@ -55,21 +55,21 @@ final class FullDiskVacuum {
         List<Volume> waiting = store.volumes().stream()
                 .filter(FullDiskVacuum::needsSpace)
                 .sorted(Comparator.comparingDouble(volume ->
-                        volume.numbers().datBytes() * (1 - volume.numbers().garbageRatio())))
+                        volume.stats().datBytes() * (1 - volume.stats().garbageRatio())))
                 .toList();
         for (Volume volume : waiting) {
             if (stopping.getAsBoolean()) return;
             try {
                 if (tryVacuum(volume, stopping)) store.checkSpace();
-            } catch (IOException failed) {
-                LOG.warn("failed to vacuum {} on a full disk", volume, failed);
+            } catch (IOException e) {
+                LOG.warn("failed to vacuum {} on a full disk", volume, e);
             }
         }
     }
 
     private static boolean needsSpace(Volume volume) {
         return volume.readOnly().reasons().keySet().equals(Set.of(ReadOnlyCause.DISK_LOW))
-                && volume.numbers().garbageRatio() >= MIN_GARBAGE_RATIO;
+                && volume.stats().garbageRatio() >= MIN_GARBAGE_RATIO;
     }
 
     private boolean tryVacuum(Volume volume, BooleanSupplier stopping) throws IOException {

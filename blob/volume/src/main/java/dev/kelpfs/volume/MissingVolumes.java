@@ -54,7 +54,7 @@ final class MissingVolumes {
                     .map(MissingVolumes::text)
                     .findFirst()
                     .orElse("");
-        } catch (StatusRuntimeException unknown) {
+        } catch (StatusRuntimeException e) {
             return;
         }
         if (missing.equals(warned)) return;

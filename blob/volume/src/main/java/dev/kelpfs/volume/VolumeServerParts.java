@@ -100,7 +100,7 @@ final class VolumeServerParts {
         this.server = server;
         this.environment = server.environment();
         this.config = UsableDirectories.of(config, environment.disk());
-        this.store = server.addPart(Store.open(storeOptions(), storeEnvironment()));
+        this.store = server.addComponent(Store.open(storeOptions(), storeEnvironment()));
         this.metrics = new VolumeMetrics(environment.metrics());
         StoreGauges.register(metrics, store, environment.clock().instant().getEpochSecond());
         this.master = new MasterConnection(store, metrics);
@@ -109,21 +109,21 @@ final class VolumeServerParts {
         this.fetcher = new FileFetcher(environment.disk(), server.channels(), environment.ticker());
         this.ecVolumes = createEcVolumes();
         this.scrubs = new ScrubMetrics(metrics, environment.clock());
-        this.healing =
-                server.addPart(new RecordHealing(store, locations, master::self, server.channels(), scrubs).start());
+        this.healing = server.addComponent(
+                new RecordHealing(store, locations, master::self, server.channels(), scrubs).start());
         master.onAccepted(ecVolumes::reconnected);
         store.onSpaceChange(master::volumesChanged);
     }
 
     /** Creates the remaining components, binds the ports and starts the heartbeat. */
     void start() throws IOException {
-        server.addPart(DiskMaintenance.start(
+        server.addComponent(DiskMaintenance.start(
                 store,
                 master::volumesChanged,
                 new MissingVolumes(master::master, master::self, server.channels()),
                 new FullDiskVacuum(store, config.limits().vacuumBytesPerSecond(), environment.ticker()),
                 environment.ticker()));
-        server.addPart(new BackgroundScrub(
+        server.addComponent(new BackgroundScrub(
                         store,
                         healing,
                         scrubs,
@@ -131,13 +131,13 @@ final class VolumeServerParts {
                         environment.ticker(),
                         environment.random())
                 .start());
-        server.addPart(
+        server.addComponent(
                 new DataHashCompletion(store, config.limits().backgroundScrubBytesPerSecond(), environment.ticker())
                         .start());
         MaintenanceState state = MaintenanceState.open(
                 environment.disk(),
                 config.indexDirectory().orElse(config.directories().getFirst().path()));
-        StagedVolumes staged = server.addPart(new StagedVolumes(store, environment.ticker()));
+        StagedVolumes staged = server.addComponent(new StagedVolumes(store, environment.ticker()));
         EcRpcs shards = new EcRpcs(
                 store,
                 staged,
@@ -161,14 +161,14 @@ final class VolumeServerParts {
         server.http(adminRoutes(files), options -> http(options, metrics, StatusRoutes.paths()));
         ServerAddress address = server.listen();
         startHeartbeat(address);
-        Deregistration deregistration =
-                server.addPart(new Deregistration(master, config.preStop(), metrics::finished, environment.ticker()));
+        Deregistration deregistration = server.addComponent(
+                new Deregistration(master, config.preStop(), metrics::finished, environment.ticker()));
         server.onLeave(deregistration::leave);
         server.preStopDelay(config.preStop());
         server.onReload(this::loadNew);
         if (config.warmsUp()) {
             Path first = config.directories().getFirst().path();
-            server.addPart(new WarmUp(
+            server.addComponent(new WarmUp(
                             storeEnvironment(),
                             metrics::finished,
                             (scratch, socket) -> serveWarmUp(services, scratch, socket)))
@@ -185,8 +185,8 @@ final class VolumeServerParts {
         try {
             store.loadNew();
             master.volumesChanged();
-        } catch (IOException unreadable) {
-            LOG.error("HUP: failed to mount new volumes: {}", unreadable.getMessage());
+        } catch (IOException e) {
+            LOG.error("HUP: failed to mount new volumes: {}", e.getMessage());
         }
     }
 
@@ -220,14 +220,14 @@ final class VolumeServerParts {
         PeerChunks.Keys keys = new PeerChunks.Keys(access.volumeReads(), access.volumeWrites());
         Stream<Path> directories = Stream.concat(
                 config.directories().stream().map(DataDirectorySettings::path), config.indexDirectory().stream());
-        PeerChunks chunkHolders = server.addPart(new PeerChunks(
+        PeerChunks chunkHolders = server.addComponent(new PeerChunks(
                 locations,
                 master::self,
                 keys,
                 environment.ticker(),
                 environment.random(),
                 environment.tls().outgoing()));
-        ImageProcessor images = server.addPart(new ImageProcessor(
+        ImageProcessor images = server.addComponent(new ImageProcessor(
                 config.limits().imageMemoryBytes(), config.limits().downloadWait()));
         return new FileServices(
                 new FileServices.Volumes(store, ecVolumes, healing, directories.toList()),
@@ -268,7 +268,7 @@ final class VolumeServerParts {
      * must not delay writes.
      */
     private PeerClient peerClient() {
-        return server.addPart(new PeerClient(
+        return server.addComponent(new PeerClient(
                 environment.http(),
                 environment.ticker(),
                 ReplicaWriteMessage.PROTOCOL,
@@ -403,7 +403,7 @@ final class VolumeServerParts {
                 environment.disk(), config.directories().getFirst().path());
         master.setHeartbeat(
                 address.http(),
-                server.addPart(HeartbeatLoop.start(
+                server.addComponent(HeartbeatLoop.start(
                         config.masters(),
                         known,
                         node,

@@ -51,7 +51,7 @@ final class WarmUp implements AutoCloseable {
 
     private final StoreEnvironment environment;
     private final LongSupplier userRequests;
-    private final Port port;
+    private final ScratchServerFactory serverFactory;
     private final CountDownLatch closing = new CountDownLatch(1);
     private @Nullable Thread thread;
 
@@ -59,7 +59,7 @@ final class WarmUp implements AutoCloseable {
      * Serves a scratch store on a Unix socket through the normal HTTP routes, but without metrics or authentication.
      */
     @FunctionalInterface
-    interface Port {
+    interface ScratchServerFactory {
         HttpServer open(Store store, Path socket) throws IOException;
     }
 
@@ -68,10 +68,10 @@ final class WarmUp implements AutoCloseable {
      *
      * @param userRequests supplies the number of user requests served so far
      */
-    WarmUp(StoreEnvironment environment, LongSupplier userRequests, Port port) {
+    WarmUp(StoreEnvironment environment, LongSupplier userRequests, ScratchServerFactory serverFactory) {
         this.environment = environment;
         this.userRequests = userRequests;
-        this.port = port;
+        this.serverFactory = serverFactory;
     }
 
     /**
@@ -83,9 +83,9 @@ final class WarmUp implements AutoCloseable {
         thread = Thread.ofPlatform().name("kelp-warm-up").daemon().start(() -> {
             try {
                 if (!closing.await(DELAY_MILLIS, TimeUnit.MILLISECONDS) && !isInUse()) run(data.resolve(DIRECTORY));
-            } catch (IOException | RuntimeException failed) {
-                LOG.debug("warm-up failed; the first requests will be slower", failed);
-            } catch (InterruptedException stopped) {
+            } catch (IOException | RuntimeException e) {
+                LOG.debug("warm-up failed; the first requests will be slower", e);
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -115,7 +115,7 @@ final class WarmUp implements AutoCloseable {
 
     private void serve(Store store, Path directory) throws IOException {
         Path socket = directory.resolve("socket");
-        try (HttpServer _ = port.open(store, socket);
+        try (HttpServer _ = serverFactory.open(store, socket);
                 WarmUpClient client = new WarmUpClient(socket, VOLUME)) {
             client.send(1);
             // All connections are open, so unlink everything: no other client can connect, and nothing is left behind
@@ -145,7 +145,7 @@ final class WarmUp implements AutoCloseable {
         }
         try {
             if (running != null) running.join(CLOSE_TIMEOUT);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

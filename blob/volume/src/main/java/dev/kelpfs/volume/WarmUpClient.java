@@ -42,19 +42,19 @@ final class WarmUpClient implements AutoCloseable {
     WarmUpClient(Path socket, VolumeId volume) throws IOException {
         this.volume = volume;
         // Random content is incompressible, so it is stored uncompressed.
-        String content = latin(new Random(1));
+        String content = randomLatin1(new Random(1));
         this.raw = upload("application/octet-stream", content);
         this.form = upload("multipart/form-data; boundary=" + BOUNDARY, FORM_START + content + FORM_END);
         try {
             for (int i = 0; i < CONNECTIONS; i++)
                 connections.add(SocketChannel.open(UnixDomainSocketAddress.of(socket)));
-        } catch (IOException failed) {
+        } catch (IOException e) {
             close();
-            throw failed;
+            throw e;
         }
     }
 
-    private static String latin(Random random) {
+    private static String randomLatin1(Random random) {
         byte[] bytes = new byte[FILE_BYTES];
         random.nextBytes(bytes);
         return new String(bytes, StandardCharsets.ISO_8859_1);

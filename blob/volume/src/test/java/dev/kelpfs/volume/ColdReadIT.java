@@ -78,9 +78,9 @@ class ColdReadIT {
             try {
                 if (!open.await(60, TimeUnit.SECONDS))
                     throw new IOException("timed out waiting for the test to unblock the disk");
-            } catch (InterruptedException stopped) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException(stopped);
+                throw new IOException(e);
             }
         }
     }

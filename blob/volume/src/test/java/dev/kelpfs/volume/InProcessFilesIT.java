@@ -39,7 +39,7 @@ class InProcessFilesIT {
     void start(TestDirectory directory) throws IOException {
         server = RunningServer.start(
                 directory.path(),
-                config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
+                config -> config.withListeners(Listeners.ephemeral("127.0.0.1").withMetrics(0)));
         server.allocate(3);
         files = server.server().offered(InProcessFiles.class).orElseThrow();
     }

@@ -377,7 +377,7 @@ class ReadIT {
         server.close();
         server = RunningServer.start(
                 directory,
-                config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0))
+                config -> config.withListeners(Listeners.ephemeral("127.0.0.1").withMetrics(0))
                         .withPublicPort(OptionalInt.of(0)));
         int port = server.server().port(VolumeServer.PUBLIC_PORT).orElseThrow();
 

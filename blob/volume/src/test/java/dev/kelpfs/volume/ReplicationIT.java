@@ -208,8 +208,8 @@ class ReplicationIT {
                                 server.put(path(i), new Seed(i).bytes(10 * i)).statusCode();
                         if (status != 201) failures.add(path(i) + " " + status);
                     }
-                } catch (IOException | InterruptedException failed) {
-                    failures.add(failed.toString());
+                } catch (IOException | InterruptedException e) {
+                    failures.add(e.toString());
                 }
             }));
         }

@@ -73,9 +73,9 @@ public final class RunningServer implements AutoCloseable {
                 fatal::complete);
         try {
             server = VolumeServer.start(config, environment);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             closeRuntimes();
-            throw failed;
+            throw e;
         }
         channels = new RpcChannels(rpc, server.clientTls());
     }
@@ -93,7 +93,7 @@ public final class RunningServer implements AutoCloseable {
             throws IOException {
         VolumeServerConfig config = VolumeServerConfig.defaults(
                         "127.0.0.1", List.of(DataDirectorySettings.of(directory)))
-                .withListeners(Listeners.anywhere("127.0.0.1"))
+                .withListeners(Listeners.ephemeral("127.0.0.1"))
                 .withMasters(List.of())
                 .withPreStop(Duration.ZERO);
         return new RunningServer(change.apply(config), disk);

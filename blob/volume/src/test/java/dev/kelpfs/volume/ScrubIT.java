@@ -128,7 +128,7 @@ class ScrubIT {
         server.close();
         server = RunningServer.start(
                 directory,
-                config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
+                config -> config.withListeners(Listeners.ephemeral("127.0.0.1").withMetrics(0)));
         corrupt("4.dat", 30);
         server.advanceTicker(Duration.ofMinutes(11));
         Await.until("the corrupt volume is counted", TIMEOUT, () -> corruptVolumesFound() >= 1);

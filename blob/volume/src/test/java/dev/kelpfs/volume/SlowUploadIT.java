@@ -111,8 +111,8 @@ class SlowUploadIT {
     private int put(byte[] file) {
         try {
             return server.put("/3,0200000001", file).statusCode();
-        } catch (IOException | InterruptedException failed) {
-            throw new IllegalStateException(failed);
+        } catch (IOException | InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 }

@@ -34,7 +34,7 @@ class VacuumIT {
     void start(TestDirectory directory) throws Exception {
         server = RunningServer.start(
                 directory.path(),
-                config -> config.withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)));
+                config -> config.withListeners(Listeners.ephemeral("127.0.0.1").withMetrics(0)));
         server.allocate(3);
         for (int i = 1; i <= FILES; i++)
             assertThat(server.put(path(i), content(i)).statusCode()).isEqualTo(201);

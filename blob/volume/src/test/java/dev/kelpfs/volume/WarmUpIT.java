@@ -42,7 +42,7 @@ class WarmUpIT {
         try (RunningServer server = RunningServer.start(
                 data,
                 config -> config.withWarmsUp(true)
-                        .withListeners(Listeners.anywhere("127.0.0.1").withMetrics(0)),
+                        .withListeners(Listeners.ephemeral("127.0.0.1").withMetrics(0)),
                 new ForwardingDisk(RealDisk.create(), CountingFile::new))) {
             Await.until("files are stored", Await.MAX_TIMEOUT, () -> writes.get() >= WRITES);
 

@@ -200,7 +200,7 @@ class WithMasterIT {
         Thread client = Thread.ofVirtual().start(() -> {
             try {
                 while (true) server.get("/healthz");
-            } catch (IOException | InterruptedException stopped) {
+            } catch (IOException | InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });

@@ -13,7 +13,7 @@ final class ChunkBuffer implements AutoCloseable {
     private static final int GROWTH_FACTOR = 8;
 
     private final int maxBytes;
-    private final ChunkMemory.Share share;
+    private final ChunkMemory.Reservation reservation;
     private byte[] bytes;
     private int length;
 
@@ -28,7 +28,7 @@ final class ChunkBuffer implements AutoCloseable {
         // Allocate one extra byte so that end of stream is detected without growing.
         long first = expectedBytes < 0 ? INITIAL_BYTES : Math.min(INITIAL_BYTES, expectedBytes + 1);
         int initialBytes = (int) Math.min(maxBytes, first);
-        this.share = memory.acquire(initialBytes);
+        this.reservation = memory.acquire(initialBytes);
         this.bytes = new byte[initialBytes];
     }
 
@@ -58,12 +58,12 @@ final class ChunkBuffer implements AutoCloseable {
 
     @Override
     public void close() {
-        share.close();
+        reservation.close();
     }
 
     private boolean grow() {
         int larger = (int) Math.min(maxBytes, (long) bytes.length * GROWTH_FACTOR);
-        if (larger == bytes.length || !share.tryGrow(larger)) return false;
+        if (larger == bytes.length || !reservation.tryGrow(larger)) return false;
         bytes = Arrays.copyOf(bytes, larger);
         return true;
     }

@@ -37,8 +37,8 @@ final class ChunkCipher {
         try {
             cipher(Cipher.ENCRYPT_MODE, key, nonce).doFinal(content, 0, content.length, stored, NONCE_BYTES);
             return stored;
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("this Java runtime does not support AES-GCM encryption", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime does not support AES-GCM encryption", e);
         }
     }
 
@@ -56,8 +56,8 @@ final class ChunkCipher {
         System.arraycopy(stored, 0, nonce, 0, NONCE_BYTES);
         try {
             return cipher(Cipher.DECRYPT_MODE, key, nonce).doFinal(stored, NONCE_BYTES, stored.length - NONCE_BYTES);
-        } catch (GeneralSecurityException | IllegalArgumentException corrupt) {
-            throw new IOException("data was modified or encrypted with a different key", corrupt);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException("data was modified or encrypted with a different key", e);
         }
     }
 

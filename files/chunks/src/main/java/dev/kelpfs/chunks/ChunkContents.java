@@ -47,31 +47,32 @@ final class ChunkContents {
      * @param reservation a reservation of {@link #memoryFor} bytes; closed along with the stream, or by this method on
      *     failure
      */
-    InputStream open(FileChunk chunk, long offset, long length, ChunkMemory.Share share) throws IOException {
+    InputStream open(FileChunk chunk, long offset, long length, ChunkMemory.Reservation reservation)
+            throws IOException {
         boolean handedOver = false;
         try {
             InputStream in = chunk.getCipherKey().isEmpty()
                     ? store.open(idOf(chunk), offset, length)
                     : decrypted(chunk, offset, length);
             handedOver = true;
-            return new ShareReleasingStream(in, share);
+            return new ReleasingStream(in, reservation);
         } finally {
-            if (!handedOver) share.close();
+            if (!handedOver) reservation.close();
         }
     }
 
     /** A stream that releases its memory reservation when closed. */
-    private static final class ShareReleasingStream extends FilterInputStream {
-        private final ChunkMemory.Share share;
+    private static final class ReleasingStream extends FilterInputStream {
+        private final ChunkMemory.Reservation reservation;
 
-        ShareReleasingStream(InputStream in, ChunkMemory.Share share) {
+        ReleasingStream(InputStream in, ChunkMemory.Reservation reservation) {
             super(in);
-            this.share = share;
+            this.reservation = reservation;
         }
 
         @Override
         public void close() throws IOException {
-            try (share) {
+            try (reservation) {
                 super.close();
             }
         }
@@ -93,9 +94,8 @@ final class ChunkContents {
         try {
             byte[] content = ChunkCipher.decrypt(stored, chunk.getCipherKey().toByteArray());
             return chunk.getIsCompressed() ? Compression.inflate(content, maxBytes) : content;
-        } catch (IOException corrupt) {
-            throw new IOException(
-                    "failed to decrypt chunk " + chunk.getFileId() + ": " + corrupt.getMessage(), corrupt);
+        } catch (IOException e) {
+            throw new IOException("failed to decrypt chunk " + chunk.getFileId() + ": " + e.getMessage(), e);
         }
     }
 

@@ -31,8 +31,8 @@ final class ChunkInputStream extends InputStream {
     private final FileExtents extents;
     private final long end;
     private final ReadsInProgress.ReadHandle reading;
-    private final Deque<Opening> ahead = new ArrayDeque<>();
-    private long bytesAhead;
+    private final Deque<Opening> prefetched = new ArrayDeque<>();
+    private long prefetchedBytes;
     private long position;
     /** The extent that follows the prefetched extents, if already known. */
     private @Nullable Extent next;
@@ -86,8 +86,8 @@ final class ChunkInputStream extends InputStream {
     public void close() throws IOException {
         closed = true;
         reading.close();
-        ahead.forEach(opening -> opening.stream.thenAccept(ChunkInputStream::abandon));
-        ahead.clear();
+        prefetched.forEach(opening -> opening.stream.thenAccept(ChunkInputStream::abandon));
+        prefetched.clear();
         in.close();
     }
 
@@ -110,9 +110,9 @@ final class ChunkInputStream extends InputStream {
     private @Nullable Extent openNext() throws IOException {
         in.close();
         in = InputStream.nullInputStream();
-        Opening opening = ahead.poll();
+        Opening opening = prefetched.poll();
         if (opening != null) {
-            bytesAhead -= opening.extent.length();
+            prefetchedBytes -= opening.extent.length();
             prefetch();
             in = await(opening.stream);
             return opening.extent;
@@ -121,45 +121,46 @@ final class ChunkInputStream extends InputStream {
         next = null;
         if (extent == null) return null;
         // No chunk is open, so waiting for memory cannot deadlock.
-        ChunkMemory.Share share = memory.acquire(ChunkContents.memoryFor(extent.chunk()));
+        ChunkMemory.Reservation reservation = memory.acquire(ChunkContents.memoryFor(extent.chunk()));
         // Open this chunk before prefetching: a server may limit in-flight reads, and prefetched chunks could hold the
         // entire quota while this read waits for it.
-        in = open(extent, share);
+        in = open(extent, reservation);
         prefetch();
         return extent;
     }
 
     private void prefetch() throws IOException {
-        while (ahead.size() < MAX_PREFETCHED && bytesAhead < MAX_PREFETCHED_BYTES) {
+        while (prefetched.size() < MAX_PREFETCHED && prefetchedBytes < MAX_PREFETCHED_BYTES) {
             if (next == null) next = extents.next();
             if (next == null) return;
             Extent extent = next;
-            ChunkMemory.Share share = memory.emptyShare();
-            if (!share.tryGrow(ChunkContents.memoryFor(extent.chunk()))) return;
-            ahead.add(new Opening(extent, CompletableFuture.supplyAsync(() -> openUnchecked(extent, share), threads)));
-            bytesAhead += extent.length();
+            ChunkMemory.Reservation reservation = memory.emptyReservation();
+            if (!reservation.tryGrow(ChunkContents.memoryFor(extent.chunk()))) return;
+            prefetched.add(new Opening(
+                    extent, CompletableFuture.supplyAsync(() -> openUnchecked(extent, reservation), threads)));
+            prefetchedBytes += extent.length();
             next = null;
         }
     }
 
-    private InputStream open(Extent extent, ChunkMemory.Share share) throws IOException {
-        return contents.open(extent.chunk(), extent.offsetInChunk(), extent.length(), share);
+    private InputStream open(Extent extent, ChunkMemory.Reservation reservation) throws IOException {
+        return contents.open(extent.chunk(), extent.offsetInChunk(), extent.length(), reservation);
     }
 
-    private InputStream openUnchecked(Extent extent, ChunkMemory.Share share) {
+    private InputStream openUnchecked(Extent extent, ChunkMemory.Reservation reservation) {
         try {
-            return open(extent, share);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+            return open(extent, reservation);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
     private static InputStream await(CompletableFuture<InputStream> stream) throws IOException {
         try {
             return stream.join();
-        } catch (CompletionException failed) {
-            if (failed.getCause() instanceof UncheckedIOException openFailure) throw openFailure.getCause();
-            throw failed;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException openFailure) throw openFailure.getCause();
+            throw e;
         }
     }
 

@@ -67,9 +67,9 @@ public final class ChunkManifests {
                         writer,
                         WritePlan.of(placement, 0).withFormat(format)));
             }
-        } catch (IOException notStored) {
+        } catch (IOException e) {
             writer.discard(folded.subList(known, folded.size()));
-            throw notStored;
+            throw e;
         }
         folded.addAll(plain.subList(from, plain.size()));
         return folded;
@@ -103,9 +103,8 @@ public final class ChunkManifests {
         try {
             return FileChunkManifest.parseFrom(contents.readAll(manifest, MAX_BYTES))
                     .getChunksList();
-        } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException(
-                    "chunk " + manifest.getFileId() + " is not a valid manifest: " + corrupt.getMessage(), corrupt);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException("chunk " + manifest.getFileId() + " is not a valid manifest: " + e.getMessage(), e);
         }
     }
 

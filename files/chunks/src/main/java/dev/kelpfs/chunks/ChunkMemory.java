@@ -28,10 +28,10 @@ public final class ChunkMemory {
     }
 
     /** A memory reservation. Not thread-safe. Closing is idempotent. */
-    final class Share implements AutoCloseable {
+    final class Reservation implements AutoCloseable {
         private int held;
 
-        private Share(int held) {
+        private Reservation(int held) {
             this.held = held;
         }
 
@@ -55,20 +55,20 @@ public final class ChunkMemory {
     }
 
     /** Reserves memory, blocking until it is available. A request above the limit is granted all of the memory. */
-    Share acquire(long bytes) throws InterruptedIOException {
-        int wanted = unitsOf(bytes);
+    Reservation acquire(long bytes) throws InterruptedIOException {
+        int requestedUnits = unitsOf(bytes);
         try {
-            free.acquire(wanted);
-            return new Share(wanted);
-        } catch (InterruptedException interrupted) {
+            free.acquire(requestedUnits);
+            return new Reservation(requestedUnits);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for memory");
         }
     }
 
     /** Returns an empty reservation that can be grown later. */
-    Share emptyShare() {
-        return new Share(0);
+    Reservation emptyReservation() {
+        return new Reservation(0);
     }
 
     private int unitsOf(long bytes) {

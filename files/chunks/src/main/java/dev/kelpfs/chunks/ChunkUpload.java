@@ -48,9 +48,9 @@ final class ChunkUpload {
             List<FileChunk> stored = new ArrayList<>(chunks.size());
             for (CompletableFuture<FileChunk> chunk : chunks) stored.add(await(chunk));
             return new WrittenContent(stored, bytes, ByteString.copyFrom(md5.digest()));
-        } catch (IOException | RuntimeException stopped) {
+        } catch (IOException | RuntimeException e) {
             writer.discard(stored());
-            throw stopped;
+            throw e;
         }
     }
 
@@ -87,9 +87,9 @@ final class ChunkUpload {
     private FileChunk store(ChunkBuffer buffer, Optional<byte[]> md5, long offset) {
         try (buffer) {
             return writer.store(buffer.content(), md5, offset, plan);
-        } catch (IOException notStored) {
+        } catch (IOException e) {
             failed = true;
-            throw new UncheckedIOException(notStored);
+            throw new UncheckedIOException(e);
         } finally {
             permits.release();
         }
@@ -98,7 +98,7 @@ final class ChunkUpload {
     private void acquirePermit() throws InterruptedIOException {
         try {
             permits.acquire();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("upload interrupted");
         }
@@ -107,17 +107,17 @@ final class ChunkUpload {
     private byte[] digestSoFar() {
         try {
             return ((MessageDigest) md5.clone()).digest();
-        } catch (CloneNotSupportedException impossible) {
-            throw new IllegalStateException("this Java runtime's MD5 digest is not cloneable", impossible);
+        } catch (CloneNotSupportedException e) {
+            throw new IllegalStateException("this Java runtime's MD5 digest is not cloneable", e);
         }
     }
 
     private static FileChunk await(CompletableFuture<FileChunk> chunk) throws IOException {
         try {
             return chunk.join();
-        } catch (CompletionException failed) {
-            if (failed.getCause() instanceof UncheckedIOException notStored) throw notStored.getCause();
-            throw failed;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException notStored) throw notStored.getCause();
+            throw e;
         }
     }
 

@@ -74,7 +74,7 @@ public final class ClusterChunkStore implements ChunkStore {
         if (ids.isEmpty()) return;
         try {
             client.deleteAll(ids);
-        } catch (KelpException unreachable) {
+        } catch (KelpException e) {
             // The chunks remain as garbage, which costs only disk space.
         }
     }

@@ -94,8 +94,8 @@ final class Compression {
         ByteArrayOutputStream compressed = new ByteArrayOutputStream(length / 2 + BUFFER_BYTES);
         try (OutputStream out = new FastGzip(compressed)) {
             out.write(content, 0, length);
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return compressed.toByteArray();
     }

@@ -41,9 +41,9 @@ public final class ContentCommit {
             P prepared = preparation.prepare(content);
             isUnused = false;
             return step.commit(prepared);
-        } catch (Exception failed) {
-            if (failed instanceof Rejection rejection && rejection.changedNothing()) isUnused = true;
-            throw failed;
+        } catch (Exception e) {
+            if (e instanceof Rejection rejection && rejection.changedNothing()) isUnused = true;
+            throw e;
         } finally {
             if (isUnused) discard.accept(content);
         }

@@ -83,7 +83,7 @@ public final class EntryContent {
     private static byte[] digest(FileChunk chunk) {
         try {
             return Base64.getDecoder().decode(chunk.getETag());
-        } catch (IllegalArgumentException notBase64) {
+        } catch (IllegalArgumentException e) {
             return new byte[0];
         }
     }

@@ -16,7 +16,7 @@ final class FileExtents {
     private final ChunkManifests manifests;
     private final List<FileChunk> chunks;
     private final long end;
-    private final Deque<Extent> known = new ArrayDeque<>();
+    private final Deque<Extent> resolved = new ArrayDeque<>();
     /** End offset of the range whose extents have been resolved. */
     private long position;
 
@@ -30,12 +30,12 @@ final class FileExtents {
     /** Returns the next extent, or null if only a hole remains. */
     @Nullable
     Extent next() throws IOException {
-        while (known.isEmpty() && position < end) {
+        while (resolved.isEmpty() && position < end) {
             long stop = nextBoundary();
-            known.addAll(VisibleChunks.between(manifests.resolve(chunks, position, stop), position, stop));
+            resolved.addAll(VisibleChunks.between(manifests.resolve(chunks, position, stop), position, stop));
             position = stop;
         }
-        return known.poll();
+        return resolved.poll();
     }
 
     /** Returns the next offset at which a manifest begins or ends. */

@@ -84,8 +84,8 @@ public record WriteSpec(
         return new WriteSpec(mime, expectedBytes, offset, nanos, place, ttl, synced, chunkBytes, inlining);
     }
 
-    public WriteSpec placed(Place wanted) {
-        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, wanted, ttl, synced, chunkBytes, inlining);
+    public WriteSpec placed(Place value) {
+        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, value, ttl, synced, chunkBytes, inlining);
     }
 
     public WriteSpec withTtl(Ttl time) {
@@ -93,15 +93,15 @@ public record WriteSpec(
                 mime, expectedBytes, offset, modifiedNanos, place, Optional.of(time), synced, chunkBytes, inlining);
     }
 
-    public WriteSpec withSync(Optional<Boolean> wanted) {
-        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, place, ttl, wanted, chunkBytes, inlining);
+    public WriteSpec withSync(Optional<Boolean> value) {
+        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, place, ttl, value, chunkBytes, inlining);
     }
 
     public WriteSpec withChunksOf(int bytes) {
         return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, bytes, inlining);
     }
 
-    public WriteSpec with(Inlining wanted) {
-        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, chunkBytes, wanted);
+    public WriteSpec with(Inlining value) {
+        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, chunkBytes, value);
     }
 }

@@ -156,7 +156,7 @@ class ChunksRoundTripTest {
                 .isInstanceOf(IOException.class)
                 .hasMessage("client disconnected");
         assertThat(store.chunks).isEmpty();
-        assertThat(memory.emptyShare().tryGrow(1 << 20))
+        assertThat(memory.emptyReservation().tryGrow(1 << 20))
                 .as("all memory is released")
                 .isTrue();
     }
@@ -164,7 +164,7 @@ class ChunksRoundTripTest {
     @Test
     void usesSmallerChunksUnderMemoryPressure() throws IOException {
         byte[] content = new Seed(5).bytes(900_000);
-        ChunkMemory.Share reserved = memory.acquire(800_000);
+        ChunkMemory.Reservation reserved = memory.acquire(800_000);
 
         WrittenContent written = write(content, 0, new Format(900_000, "", false, false));
 

@@ -24,7 +24,7 @@ public final class ChunkIds {
         if (chunk.getFileId().isEmpty()) return chunk.hasFid() ? Optional.of(read(chunk.getFid())) : Optional.empty();
         try {
             return Optional.of(FileId.parse(chunk.getFileId()));
-        } catch (IllegalArgumentException notAFileId) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
@@ -68,7 +68,7 @@ public final class ChunkIds {
         if (text.isEmpty()) return Optional.empty();
         try {
             return Optional.of(toWire(FileId.parse(text)));
-        } catch (IllegalArgumentException notAFileId) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

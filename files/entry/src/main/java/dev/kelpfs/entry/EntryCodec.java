@@ -30,8 +30,8 @@ public final class EntryCodec {
     public static Entry decode(String name, byte[] stored) throws IOException {
         try {
             return asRead(name, Entry.parseFrom(stored));
-        } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException("stored entry \"" + name + "\" is corrupt: " + corrupt.getMessage(), corrupt);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException("stored entry \"" + name + "\" is corrupt: " + e.getMessage(), e);
         }
     }
 }

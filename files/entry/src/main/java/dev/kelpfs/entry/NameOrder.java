@@ -9,16 +9,16 @@ public final class NameOrder implements Comparator<String> {
     private NameOrder() {}
 
     @Override
-    public int compare(String one, String other) {
-        int length = Math.min(one.length(), other.length());
+    public int compare(String left, String right) {
+        int length = Math.min(left.length(), right.length());
         for (int i = 0; i < length; i++) {
-            char a = one.charAt(i);
-            char b = other.charAt(i);
+            char a = left.charAt(i);
+            char b = right.charAt(i);
             if (a == b) continue;
             // In UTF-16 order, surrogates sort before U+E000 to U+FFFF, although their code points are larger.
             boolean isSupplementary = Character.isSurrogate(a);
             return isSupplementary == Character.isSurrogate(b) ? Character.compare(a, b) : isSupplementary ? 1 : -1;
         }
-        return Integer.compare(one.length(), other.length());
+        return Integer.compare(left.length(), right.length());
     }
 }

@@ -31,7 +31,7 @@ public record NameRange(String from, boolean inclusive, String prefix, int expec
     }
 
     /** Returns this range with a hint of how many names the reader is likely to consume. */
-    public NameRange expecting(long names) {
-        return new NameRange(from, inclusive, prefix, (int) Math.max(0, Math.min(Integer.MAX_VALUE, names)));
+    public NameRange expecting(long count) {
+        return new NameRange(from, inclusive, prefix, (int) Math.max(0, Math.min(Integer.MAX_VALUE, count)));
     }
 }

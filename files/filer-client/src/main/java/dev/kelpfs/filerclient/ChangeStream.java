@@ -49,8 +49,8 @@ public final class ChangeStream implements AutoCloseable {
     public Optional<SubscribeMetadataResponse> next() throws FilerException {
         try {
             return responses.hasNext() ? Optional.of(responses.next()) : Optional.empty();
-        } catch (StatusRuntimeException failed) {
-            throw FilerException.of("change subscription", filer, failed, List.of());
+        } catch (StatusRuntimeException e) {
+            throw FilerException.of("change subscription", filer, e, List.of());
         }
     }
 

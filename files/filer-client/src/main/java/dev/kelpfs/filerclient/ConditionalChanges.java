@@ -68,7 +68,9 @@ public final class ConditionalChanges {
     /** Partially updates a file or directory. Retried if the response is lost, unless it appends. */
     public EntryOutcome modify(EntryModification request) throws FilerException {
         return calls.call(
-                "modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
+                "modification of " + request.getPath(),
+                retrySafety(request),
+                (filer, address) -> modify(filer, request));
     }
 
     /**
@@ -79,7 +81,9 @@ public final class ConditionalChanges {
      */
     public EntryOutcome modifyUnambiguously(EntryModification request) throws FilerException {
         return callUnambiguously(
-                "modification of " + request.getPath(), repeat(request), (filer, address) -> modify(filer, request));
+                "modification of " + request.getPath(),
+                retrySafety(request),
+                (filer, address) -> modify(filer, request));
     }
 
     private EntryOutcome modify(SeaweedFilerBlockingStub filer, EntryModification request) {
@@ -88,15 +92,15 @@ public final class ConditionalChanges {
                 : entries(filer).modify(request);
     }
 
-    private static RetrySafety repeat(EntryModification request) {
+    private static RetrySafety retrySafety(EntryModification request) {
         return request.hasAppendedAt() ? RetrySafety.UNSAFE : RetrySafety.SAFE;
     }
 
     /** Sends a request, and returns a rejection only if it is certain that nothing was changed. */
     private EntryOutcome callUnambiguously(
-            String operation, RetrySafety repeat, FilerCalls.Request<EntryOutcome> request) throws FilerException {
+            String operation, RetrySafety retrySafety, FilerCalls.Request<EntryOutcome> request) throws FilerException {
         int[] attempts = new int[1];
-        EntryOutcome outcome = calls.call(operation, repeat, (filer, address) -> {
+        EntryOutcome outcome = calls.call(operation, retrySafety, (filer, address) -> {
             attempts[0]++;
             return request.send(filer, address);
         });
@@ -153,8 +157,8 @@ public final class ConditionalChanges {
                 EntriesStub stub = EntriesGrpc.newStub(filer.getChannel())
                         .withDeadline(filer.getCallOptions().getDeadline());
                 result.add(Transaction.run(stub, begin, step));
-            } catch (IOException stepFailure) {
-                failed[0] = stepFailure;
+            } catch (IOException e) {
+                failed[0] = e;
             }
             return result;
         });

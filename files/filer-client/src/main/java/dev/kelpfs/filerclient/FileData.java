@@ -126,11 +126,11 @@ public final class FileData implements AutoCloseable {
     private Entry store(
             String path, InputStream content, Entry attributes, Placement placement, WriteCondition condition)
             throws IOException {
-        WriteSpec terms = WriteSpec.of(attributes.getAttributes().getMime(), -1)
+        WriteSpec spec = WriteSpec.of(attributes.getAttributes().getMime(), -1)
                 .placed(Place.of(placement))
                 .withTtl(placement.ttl())
                 .with(Inlining.ALLOWED);
-        return write(path, content, terms, written -> entry(EntryName.of(path).name(), written, attributes), entry -> {
+        return write(path, content, spec, written -> entry(EntryName.of(path).name(), written, attributes), entry -> {
             CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder()
                     .setDirectory(EntryName.of(path).directory())
                     .setEntry(entry);
@@ -150,31 +150,31 @@ public final class FileData implements AutoCloseable {
     public <P, T> T write(
             String path,
             InputStream content,
-            WriteSpec terms,
+            WriteSpec spec,
             ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step)
             throws IOException {
         Cluster now = cluster();
-        int chunkBytes = terms.chunkBytes() > 0
-                ? terms.chunkBytes()
+        int chunkBytes = spec.chunkBytes() > 0
+                ? spec.chunkBytes()
                 : options.chunkBytes() > 0 ? options.chunkBytes() : Math.max(1, now.settings.getMaxMb()) << 20;
-        WritePlan plan = WritePlan.of(placement(terms), terms.modifiedNanos() > 0 ? terms.modifiedNanos() : nowNanos())
-                .at(terms.offset())
-                .expecting(terms.expectedBytes())
-                .inliningBelow(inlineBelowBytes(path, terms))
+        WritePlan plan = WritePlan.of(placement(spec), spec.modifiedNanos() > 0 ? spec.modifiedNanos() : nowNanos())
+                .at(spec.offset())
+                .expecting(spec.expectedBytes())
+                .inliningBelow(inlineBelowBytes(path, spec))
                 .withFormat(new WritePlan.Format(
-                        chunkBytes, terms.mime(), encrypts(now), terms.synced().orElse(false)));
+                        chunkBytes, spec.mime(), encrypts(now), spec.synced().orElse(false)));
         ChunkStore placed = new PlacedChunkStore(filer, now.client, now.chunks, path);
         return new ChunkWriter(placed, memory, threads, random).write(content, plan, preparation, step);
     }
 
     /** Returns the placement requested by the writer. The filer applies the path rules when it assigns a file id. */
-    private static Placement placement(WriteSpec terms) {
-        Place place = terms.place();
+    private static Placement placement(WriteSpec spec) {
+        Place place = spec.place();
         return Placement.DEFAULT
                 .inCollection(place.collection())
                 .replicated(place.replication())
-                .withTtl(terms.ttl().orElse(Ttl.NONE))
+                .withTtl(spec.ttl().orElse(Ttl.NONE))
                 .onDisk(place.diskType())
                 .inDataCenter(place.dataCenter())
                 .inRack(place.rack())
@@ -185,9 +185,9 @@ public final class FileData implements AutoCloseable {
      * Returns the size below which content is stored inline. Mirrors the filer's behavior for HTTP uploads, except that
      * the filer's configured size threshold is not available to clients.
      */
-    private static int inlineBelowBytes(String path, WriteSpec terms) {
-        boolean isInline = terms.inlining() == Inlining.WANTED
-                || (terms.inlining() == Inlining.ALLOWED && path.startsWith(CONFIG_PREFIX));
+    private static int inlineBelowBytes(String path, WriteSpec spec) {
+        boolean isInline = spec.inlining() == Inlining.WANTED
+                || (spec.inlining() == Inlining.ALLOWED && path.startsWith(CONFIG_PREFIX));
         return isInline ? WriteSpec.MAX_INLINE_BYTES : 0;
     }
 

@@ -53,8 +53,8 @@ final class FilerCalls {
      * Like {@link #call(String, List, RetrySafety, Request)}, for requests that have no paths or that only Kelp filers
      * support.
      */
-    <A> A call(String operation, RetrySafety repeat, Request<A> request) throws FilerException {
-        return call(operation, List.of(), repeat, request);
+    <A> A call(String operation, RetrySafety retrySafety, Request<A> request) throws FilerException {
+        return call(operation, List.of(), retrySafety, request);
     }
 
     /**
@@ -64,7 +64,8 @@ final class FilerCalls {
      * @param paths the absolute paths in the request; needed to classify SeaweedFS's errors
      * @throws FilerException if a filer rejected the request, or no filer was reached within the retry timeout
      */
-    <A> A call(String operation, List<String> paths, RetrySafety repeat, Request<A> request) throws FilerException {
+    <A> A call(String operation, List<String> paths, RetrySafety retrySafety, Request<A> request)
+            throws FilerException {
         Ticker ticker = options.ticker();
         long start = ticker.nanos();
         boolean wasSent = false;
@@ -80,17 +81,17 @@ final class FilerCalls {
                     preferred = index;
                     outage.end();
                     return response;
-                } catch (StatusRuntimeException failed) {
-                    if (!hasNoResponse(failed.getStatus())) {
+                } catch (StatusRuntimeException e) {
+                    if (!hasNoResponse(e.getStatus())) {
                         outage.end();
-                        FilerException rejected = FilerException.of(operation, filer, failed, paths);
+                        FilerException rejected = FilerException.of(operation, filer, e, paths);
                         throw wasSent ? rejected.afterUnansweredAttempt() : rejected;
                     }
-                    wasSent |= !ConnectFailures.isUnsent(failed.getStatus());
-                    if (wasSent && repeat == RetrySafety.UNSAFE) throw withoutResponse(operation, filer, failed, true);
-                    last = failed;
-                } catch (FilerException rejected) {
-                    throw wasSent ? rejected.afterUnansweredAttempt() : rejected;
+                    wasSent |= !ConnectFailures.isUnsent(e.getStatus());
+                    if (wasSent && retrySafety == RetrySafety.UNSAFE) throw withoutResponse(operation, filer, e, true);
+                    last = e;
+                } catch (FilerException e) {
+                    throw wasSent ? e.afterUnansweredAttempt() : e;
                 }
             }
             long ownMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - start);
@@ -142,9 +143,9 @@ final class FilerCalls {
     private void pause(String operation, long millis) throws FilerException {
         try {
             options.ticker().sleep(Duration.ofMillis(millis));
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FilerException(Reason.UNREACHABLE, operation + " was interrupted", interrupted);
+            throw new FilerException(Reason.UNREACHABLE, operation + " was interrupted", e);
         }
     }
 }

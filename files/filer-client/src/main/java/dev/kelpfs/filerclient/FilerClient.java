@@ -139,9 +139,9 @@ public final class FilerClient implements AutoCloseable {
                     List.of(path),
                     RetrySafety.SAFE,
                     (filer, address) -> filer.lookupDirectoryEntry(request).getEntry()));
-        } catch (FilerException failed) {
-            if (failed.reason() == Reason.NOT_FOUND) return Optional.empty();
-            throw failed;
+        } catch (FilerException e) {
+            if (e.reason() == Reason.NOT_FOUND) return Optional.empty();
+            throw e;
         }
     }
 
@@ -367,17 +367,17 @@ public final class FilerClient implements AutoCloseable {
      *
      * @param requested the placement; empty fields are determined by the filer's path rules
      */
-    AssignedData assign(String path, Placement wanted) throws FilerException {
+    AssignedData assign(String path, Placement requested) throws FilerException {
         AssignVolumeRequest request = AssignVolumeRequest.newBuilder()
                 .setCount(1)
                 .setPath(path)
-                .setCollection(wanted.collection().text())
-                .setReplication(wanted.replication())
-                .setTtlSec((int) wanted.ttl().duration().toSeconds())
-                .setDiskType(wanted.diskType().tag())
-                .setDataCenter(wanted.dataCenter())
-                .setRack(wanted.rack())
-                .setDataNode(wanted.node())
+                .setCollection(requested.collection().text())
+                .setReplication(requested.replication())
+                .setTtlSec((int) requested.ttl().duration().toSeconds())
+                .setDiskType(requested.diskType().tag())
+                .setDataCenter(requested.dataCenter())
+                .setRack(requested.rack())
+                .setDataNode(requested.node())
                 .build();
         String operation = "assignment for " + path;
         return calls.call(operation, List.of(path), RetrySafety.SAFE, (stub, address) -> {

@@ -135,7 +135,7 @@ public record FilerClientOptions(
                 sharesRetryTimeout);
     }
 
-    public FilerClientOptions withTls(ClientTls changed) {
+    public FilerClientOptions withTls(ClientTls value) {
         return new FilerClientOptions(
                 filers,
                 retryTimeout,
@@ -143,7 +143,7 @@ public record FilerClientOptions(
                 chunkMemoryBytes,
                 ticker,
                 clock,
-                changed,
+                value,
                 access,
                 chunkBytes,
                 encryptsData,
@@ -153,7 +153,7 @@ public record FilerClientOptions(
     /**
      * Sets the data access mode, for clients that cannot reach the volume servers at their cluster-internal addresses.
      */
-    public FilerClientOptions withAccess(DataAccess changed) {
+    public FilerClientOptions withAccess(DataAccess value) {
         return new FilerClientOptions(
                 filers,
                 retryTimeout,
@@ -162,7 +162,7 @@ public record FilerClientOptions(
                 ticker,
                 clock,
                 tls,
-                changed,
+                value,
                 chunkBytes,
                 encryptsData,
                 sharesRetryTimeout);

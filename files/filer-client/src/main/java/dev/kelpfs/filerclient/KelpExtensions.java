@@ -21,8 +21,8 @@ final class KelpExtensions {
         if (!unsupported.contains(filer)) {
             try {
                 return extension.get();
-            } catch (StatusRuntimeException failed) {
-                if (failed.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw failed;
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw e;
                 unsupported.add(filer);
             }
         }

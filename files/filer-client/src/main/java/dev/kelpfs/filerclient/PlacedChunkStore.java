@@ -47,10 +47,10 @@ final class PlacedChunkStore implements ChunkStore {
             try {
                 return client.upload(place, chunk.synced() || assigned.getSynced() ? file.synced() : file)
                         .id();
-            } catch (KelpException uploadFailure) {
+            } catch (KelpException e) {
                 chunks.discard(List.of(place.id()));
-                if (failed != null) uploadFailure.addSuppressed(failed);
-                failed = uploadFailure;
+                if (failed != null) e.addSuppressed(failed);
+                failed = e;
             }
         }
         throw failed;

@@ -105,7 +105,7 @@ public final class Transaction {
                     transaction.commit();
                     committed = true;
                     return result;
-                } catch (Restarted again) {
+                } catch (Restarted e) {
                     transaction.attempt++;
                 }
             }
@@ -132,9 +132,9 @@ public final class Transaction {
         Event event;
         try {
             event = responses.events.take();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FilerException(Reason.OUTCOME_UNKNOWN, "interrupted during a transaction", interrupted);
+            throw new FilerException(Reason.OUTCOME_UNKNOWN, "interrupted during a transaction", e);
         }
         TransactionResponse response = event.response;
         if (response == null) throw event.end.asRuntimeException();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupedReads<K> {
     private final Request<K> request;
     private final int maxBatchSize;
-    private final Semaphore free;
+    private final Semaphore permits;
     private final Queue<PendingRead<K>> queue = new ConcurrentLinkedQueue<>();
 
     /** One request to the database. */
@@ -63,7 +63,7 @@ public final class GroupedReads<K> {
      * @param maxBatchSize the maximum number of rows per request
      */
     public GroupedReads(int requests, int maxBatchSize, Request<K> request) {
-        this.free = new Semaphore(requests);
+        this.permits = new Semaphore(requests);
         this.maxBatchSize = maxBatchSize;
         this.request = request;
     }
@@ -85,7 +85,7 @@ public final class GroupedReads<K> {
         queue.addAll(rows);
         while (!rows.stream().allMatch(row -> row.done)) {
             boolean hasUnclaimed = rows.stream().anyMatch(row -> !row.isClaimed);
-            if (hasUnclaimed && free.tryAcquire()) readNext();
+            if (hasUnclaimed && permits.tryAcquire()) readNext();
             else wakeUps.acquireUninterruptibly();
         }
         List<Optional<byte[]>> values = new ArrayList<>();
@@ -107,7 +107,7 @@ public final class GroupedReads<K> {
             }
             if (!group.isEmpty()) read(group);
         } finally {
-            free.release();
+            permits.release();
             for (PendingRead<K> each : group) {
                 each.done = true;
                 each.wakeUps.release();
@@ -123,10 +123,10 @@ public final class GroupedReads<K> {
             List<Optional<byte[]>> values =
                     request.read(group.stream().map(each -> each.key).toList());
             for (int i = 0; i < group.size(); i++) group.get(i).value = values.get(i);
-        } catch (IOException failed) {
-            group.forEach(each -> each.failure = failed);
-        } catch (RuntimeException | Error bug) {
-            IOException failure = new IOException("metadata read failed: " + bug, bug);
+        } catch (IOException e) {
+            group.forEach(each -> each.failure = e);
+        } catch (RuntimeException | Error e) {
+            IOException failure = new IOException("metadata read failed: " + e, e);
             group.forEach(each -> each.failure = failure);
         }
     }

@@ -43,7 +43,7 @@ public record StoreSettings(String type, String section, Configuration configura
 
     /** Returns the trimmed values of an array, or an empty list if it is not set. */
     public List<String> texts(String name) {
-        return configuration.texts(key(name)).stream()
+        return configuration.stringList(key(name)).stream()
                 .map(String::strip)
                 .filter(value -> !value.isEmpty())
                 .toList();
@@ -82,11 +82,11 @@ public record StoreSettings(String type, String section, Configuration configura
                     .tls()
                     .orElseThrow()
                     .context();
-        } catch (ConfigurationException invalid) {
+        } catch (ConfigurationException e) {
             throw new ConfigurationException(
                     "cannot load the TLS files from " + key(authority) + ", " + key(certificate) + " and "
-                            + key(privateKey) + ": " + invalid.getMessage(),
-                    invalid);
+                            + key(privateKey) + ": " + e.getMessage(),
+                    e);
         }
     }
 

@@ -69,17 +69,17 @@ final class EmptyStoreDeregistration implements AutoCloseable {
                                 .withDeadlineAfter(RESPONSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                                 .forgetServer(request));
                 return;
-            } catch (KelpException rejected) {
+            } catch (KelpException e) {
                 // The leader may not have noticed yet that this filer has disconnected.
-                boolean stillConnected = ErrorCode.of(rejected) == ErrorCode.STILL_CONNECTED;
+                boolean stillConnected = ErrorCode.of(e) == ErrorCode.STILL_CONNECTED;
                 if (!stillConnected || attempt == MAX_ATTEMPTS) {
-                    LOG.debug("failed to deregister this empty filer from the masters: {}", rejected.getMessage());
+                    LOG.debug("failed to deregister this empty filer from the masters: {}", e.getMessage());
                     return;
                 }
             }
             try {
                 ticker.sleep(RETRY_BACKOFF);
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
             }

@@ -4,7 +4,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.http.HttpSettings;
 import dev.kelpfs.namespace.rules.DefaultPlacement;
-import dev.kelpfs.namespace.store.external.DatabaseChoice;
+import dev.kelpfs.namespace.store.external.DatabaseConfig;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.SecuritySettings;
@@ -29,7 +29,7 @@ public record FilerConfig(
         ServerSettings server,
         List<ServerAddress> masters,
         Optional<Path> store,
-        Optional<DatabaseChoice> database,
+        Optional<DatabaseConfig> database,
         String group,
         EntryPath buckets,
         DefaultPlacement placement,
@@ -65,22 +65,14 @@ public record FilerConfig(
     }
 
     /** Returns a copy with different signing keys and white list. */
-    public FilerConfig withSecurity(SecuritySettings changed) {
+    public FilerConfig withSecurity(SecuritySettings value) {
         return new FilerConfig(
-                server.withSecurity(changed),
-                masters,
-                store,
-                database,
-                group,
-                buckets,
-                placement,
-                http,
-                remoteEndpoints);
+                server.withSecurity(value), masters, store, database, group, buckets, placement, http, remoteEndpoints);
     }
 
-    public FilerConfig withListeners(Listeners changed) {
+    public FilerConfig withListeners(Listeners value) {
         return new FilerConfig(
-                server.withListeners(changed),
+                server.withListeners(value),
                 masters,
                 store,
                 database,
@@ -92,8 +84,8 @@ public record FilerConfig(
     }
 
     /** Returns a copy with different HTTP settings. */
-    public FilerConfig withHttp(HttpSettings changed) {
-        return new FilerConfig(server, masters, store, database, group, buckets, placement, changed, remoteEndpoints);
+    public FilerConfig withHttp(HttpSettings value) {
+        return new FilerConfig(server, masters, store, database, group, buckets, placement, value, remoteEndpoints);
     }
 
     /** Returns a copy with a different filer group. */
@@ -107,7 +99,7 @@ public record FilerConfig(
     }
 
     /** Returns a copy that stores metadata in an external database. */
-    public FilerConfig withDatabase(DatabaseChoice choice) {
+    public FilerConfig withDatabase(DatabaseConfig choice) {
         return new FilerConfig(
                 server, masters, store, Optional.of(choice), group, buckets, placement, http, remoteEndpoints);
     }

@@ -40,7 +40,7 @@ public final class FilerKeys {
 
     /** Returns the {@code filer.toml} section that selects the metadata database, or empty for the embedded store. */
     public static Optional<String> database(Configuration configuration) throws ConfigurationException {
-        return StoreSections.chosen(configuration);
+        return StoreSections.selectedDatabase(configuration);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class FilerKeys {
     public static FilerConfig apply(Configuration configuration, FilerConfig config) throws ConfigurationException {
         HttpSettings http = config.http();
         HttpSettings.Listing listing = http.listing();
-        List<String> origins = configuration.texts("cors.allowed_origins.values");
+        List<String> origins = configuration.stringList("cors.allowed_origins.values");
         return new FilerConfig(
                 config.server(),
                 config.masters(),

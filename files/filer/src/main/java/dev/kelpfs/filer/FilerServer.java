@@ -101,7 +101,7 @@ public final class FilerServer {
             throws IOException {
         ServerEnvironment environment = server.environment();
         BucketPaths buckets = new BucketPaths(config.buckets());
-        KelpClient client = server.addPart(KelpClient.connect(
+        KelpClient client = server.addComponent(KelpClient.connect(
                 ClientOptions.of(config.masters())
                         .withChunksOf(0)
                         .withDeletedFiles()
@@ -109,7 +109,7 @@ public final class FilerServer {
                         .withTls(server.clientTls()),
                 id -> server.access().volumeReads().sign(id.toString())));
         client.follow();
-        EntryStore store = server.addPart(StoreChoice.open(
+        EntryStore store = server.addComponent(EntryStoreFactory.open(
                 config.store(),
                 config.database(),
                 environment.disk(),
@@ -121,7 +121,7 @@ public final class FilerServer {
                         environment.fatal())));
         ChangeLog log = ChangeLog.open(store, environment.clock(), environment.random());
         // Wait one interval before the first run: other filers may have been down too and still need the old events.
-        server.addPart(new PeriodicTask(
+        server.addComponent(new PeriodicTask(
                         "change log retention",
                         Thread.ofVirtual().name("kelp-filer-retention").factory(),
                         environment.ticker(),
@@ -129,11 +129,12 @@ public final class FilerServer {
                         () -> log.dropOlderThan(store.eventRetention()))
                 .start());
         PathRulesFile rules = new PathRulesFile();
-        KelpClient members = server.addPart(KelpClient.connect(
+        KelpClient members = server.addComponent(KelpClient.connect(
                 ClientOptions.of(config.masters()).withSingleAttempt().withTls(server.clientTls())));
         Optional<LocalVolumes> local = volumes.flatMap(LocalVolumes::of);
-        FileIdLeases leases = server.addPart(new FileIdLeases(client, log, environment.ticker(), environment.random()));
-        PeerClient connections = server.addPart(new PeerClient(
+        FileIdLeases leases =
+                server.addComponent(new FileIdLeases(client, log, environment.ticker(), environment.random()));
+        PeerClient connections = server.addComponent(new PeerClient(
                 environment.http(),
                 environment.ticker(),
                 NO_MESSAGES,
@@ -145,7 +146,7 @@ public final class FilerServer {
                 leases,
                 log);
         PathPlacement placement = new PathPlacement(rules, buckets::of, config.placement());
-        Namespace namespace = server.addPart(Namespace.open(
+        Namespace namespace = server.addComponent(Namespace.open(
                 store,
                 log,
                 environment.clock(),
@@ -160,15 +161,16 @@ public final class FilerServer {
                         placement)));
         // Only for the embedded store: an external database may be shared with other filers.
         if (config.database().isEmpty())
-            server.addPart(new EmptyStoreDeregistration(namespace, members, log.signature(), environment.ticker()));
+            server.addComponent(
+                    new EmptyStoreDeregistration(namespace, members, log.signature(), environment.ticker()));
         ChunkMemory memory = new ChunkMemory(CHUNK_MEMORY_BYTES);
         ChunkReader reader = new ChunkReader(chunks, memory, server.threads());
-        server.addPart(rules).follow(namespace, log, reader);
+        server.addComponent(rules).follow(namespace, log, reader);
         ChunkWriter writer = new ChunkWriter(chunks, memory, server.threads(), new SecureRandom());
         ChunkManifests manifests = new ChunkManifests(chunks);
         FileWriter files =
                 new FileWriter(writer, namespace, placement, config.http().files(), environment.clock());
-        RemoteFiles remote = server.addPart(RemoteFiles.follow(
+        RemoteFiles remote = server.addComponent(RemoteFiles.follow(
                 namespace,
                 log,
                 new RemoteFiles.StoreContext(
@@ -178,7 +180,7 @@ public final class FilerServer {
                 new ManifestWriter(namespace, writer, placement, config.http().encryptsData());
         KnownFilers knownFilers = KnownFilers.open(
                 store, log, environment.ticker(), !config.group().isEmpty());
-        server.addPart(DataDeletions.start(
+        server.addComponent(DataDeletions.start(
                 store,
                 namespace,
                 log,
@@ -189,7 +191,7 @@ public final class FilerServer {
                 reader.reads(),
                 config.buckets(),
                 environment.ticker()));
-        ChunkProxy proxy = server.addPart(new ChunkProxy(
+        ChunkProxy proxy = server.addComponent(new ChunkProxy(
                 client,
                 server.access(),
                 connections,
@@ -266,15 +268,15 @@ public final class FilerServer {
                 config.masters(),
                 readiness));
         ServerAddress self = server.listen();
-        server.addPart(streams);
+        server.addComponent(streams);
         // Signal open-ended streams to end before the port is closed; otherwise the port's shutdown would wait several
         // seconds for them.
-        server.addPart(() -> isStopping.set(true));
-        server.addPart(ClusterVolumeMap.register(
+        server.addComponent(() -> isStopping.set(true));
+        server.addComponent(ClusterVolumeMap.register(
                 ClientOptions.of(config.masters()),
                 new ClusterVolumeMap.Member("filer", config.group(), self.withBothPorts(), log.signature()),
                 server.channels()));
-        server.addPart(replication).start(self);
+        server.addComponent(replication).start(self);
     }
 
     private static GetFilerConfigurationResponse configurationResponse(FilerConfig config) {

@@ -51,7 +51,7 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
             if (!firstAttempt.await(STARTUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("{} is still loading; writes are rejected until it is loaded", PathRules.FILE);
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         isServing = true;
@@ -63,7 +63,7 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
                 firstAttempt.countDown();
                 Thread.sleep(RETRY_INTERVAL);
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             firstAttempt.countDown();
@@ -81,12 +81,12 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
             Optional<Entry> file = namespace.find(PathRules.FILE);
             loaded = Optional.of(file.isEmpty() ? PathRules.NONE : PathRules.parse(text(file.get(), chunks)));
             return true;
-        } catch (InvalidProtocolBufferException invalid) {
-            LOG.error("{} is invalid, {}; replace or delete it: {}", PathRules.FILE, consequence, invalid.getMessage());
+        } catch (InvalidProtocolBufferException e) {
+            LOG.error("{} is invalid, {}; replace or delete it: {}", PathRules.FILE, consequence, e.getMessage());
             return true;
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             if (!Thread.currentThread().isInterrupted()) {
-                LOG.error("cannot read {}, {}: {}", PathRules.FILE, consequence, unreadable.getMessage());
+                LOG.error("cannot read {}, {}: {}", PathRules.FILE, consequence, e.getMessage());
             }
             return false;
         }
@@ -106,7 +106,7 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
         thread.interrupt();
         try {
             thread.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -22,7 +22,7 @@ public final class StoreImport {
      * @param lost the number of files skipped because their parent directory has no entry in the old store, so their
      *     path is unknown
      */
-    public record Result(long names, long lost) {}
+    public record Result(long entries, long lost) {}
 
     /**
      * Copies all metadata. The old store is not modified, and the new one appears only once it is complete.

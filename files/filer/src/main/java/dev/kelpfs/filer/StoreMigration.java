@@ -12,7 +12,7 @@ import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
-import dev.kelpfs.namespace.store.external.DatabaseChoice;
+import dev.kelpfs.namespace.store.external.DatabaseConfig;
 import dev.kelpfs.namespace.store.external.StoreOwner;
 import dev.kelpfs.rpc.RpcChannels;
 import java.io.IOException;
@@ -37,7 +37,7 @@ public final class StoreMigration implements AutoCloseable {
     }
 
     /** The new store: either a database, or an embedded store in a directory whose parent exists. */
-    public record Target(Path directory, Optional<DatabaseChoice> database) {}
+    public record Target(Path directory, Optional<DatabaseConfig> database) {}
 
     /**
      * The process-level dependencies of a migration.
@@ -53,7 +53,7 @@ public final class StoreMigration implements AutoCloseable {
      * @throws IOException if the store is unusable or in use by a filer; the message identifies it
      */
     public static StoreMigration open(ServerAddress filer, Target target, Environment environment) throws IOException {
-        EntryStore store = StoreChoice.open(
+        EntryStore store = EntryStoreFactory.open(
                 Optional.of(target.directory),
                 target.database,
                 environment.disk,
@@ -67,9 +67,9 @@ public final class StoreMigration implements AutoCloseable {
             Replication.Parts parts =
                     new Replication.Parts(namespace, log, store, knownFilers, environment.channels, environment.ticker);
             return new StoreMigration(store, namespace, new MetadataCopy(filer, parts));
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             store.close();
-            throw failed;
+            throw e;
         }
     }
 

@@ -5,7 +5,7 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.KnownKey;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
-import dev.kelpfs.namespace.store.external.DatabaseChoice;
+import dev.kelpfs.namespace.store.external.DatabaseConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -121,7 +121,7 @@ final class StoreSections {
                                     store.getKey() + ".*",
                                     with(store.getValue(), "enabled", "location")
                                             .toArray(new String[0]))),
-                    Stream.of(KnownKey.read(DatabaseChoice.PLUGIN + "*", "*")))
+                    Stream.of(KnownKey.read(DatabaseConfig.PLUGIN + "*", "*")))
             .flatMap(lists -> lists)
             .flatMap(List::stream)
             .toList();
@@ -144,7 +144,7 @@ final class StoreSections {
      * @throws ConfigurationException if several stores are enabled or the enabled store is unsupported; falling back to
      *     another store would make all files appear lost
      */
-    static Optional<String> chosen(Configuration configuration) throws ConfigurationException {
+    static Optional<String> selectedDatabase(Configuration configuration) throws ConfigurationException {
         List<String> enabled = new ArrayList<>();
         for (String store : all().toList()) {
             if (configuration.flag(store + ".enabled", false)) enabled.add(store);
@@ -162,7 +162,7 @@ final class StoreSections {
                     + " database. Enable one, such as [redis2]");
         }
         String store = enabled.getFirst();
-        if (SUPPORTED.containsKey(store) || store.startsWith(DatabaseChoice.PLUGIN)) return Optional.of(store);
+        if (SUPPORTED.containsKey(store) || store.startsWith(DatabaseConfig.PLUGIN)) return Optional.of(store);
         throw new ConfigurationException(store + ".enabled is set by " + configuration.origin(store + ".enabled")
                 + ", but this release does not support that metadata store. The closest supported store is "
                 + CLOSEST_SUPPORTED.get(store));
@@ -183,7 +183,7 @@ final class StoreSections {
         List<String> enabled = new ArrayList<>();
         for (String key : configuration.keysInFiles()) {
             boolean isEnabledKey =
-                    key.startsWith(DatabaseChoice.PLUGIN) && key.endsWith(".enabled") && key.split("\\.").length == 3;
+                    key.startsWith(DatabaseConfig.PLUGIN) && key.endsWith(".enabled") && key.split("\\.").length == 3;
             if (isEnabledKey && configuration.flag(key, false)) enabled.add(key.substring(0, key.lastIndexOf('.')));
         }
         return enabled;
@@ -228,9 +228,8 @@ final class StoreSections {
             // Require a trailing slash: without it, SeaweedFS stores different paths in this database and also matches
             // sibling directories that merely share the prefix.
             if (!location.isRoot() && text.endsWith("/")) return location;
-        } catch (EntryPathException invalid) {
-            throw new ConfigurationException(
-                    key + ", set by " + configuration.origin(key) + ": " + invalid.getMessage(), invalid);
+        } catch (EntryPathException e) {
+            throw new ConfigurationException(key + ", set by " + configuration.origin(key) + ": " + e.getMessage(), e);
         }
         throw new ConfigurationException(key + ", set by " + configuration.origin(key)
                 + ", must be a non-root directory with a trailing slash, such as /archive/, got " + text);

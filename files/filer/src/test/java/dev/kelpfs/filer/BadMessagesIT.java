@@ -186,8 +186,8 @@ class BadMessagesIT {
                     .setDirectory("/")
                     .setEntry(file)
                     .build());
-        } catch (IOException rejected) {
-            assertThat(rejected.getMessage()).doesNotContain("Exception", "INTERNAL");
+        } catch (IOException e) {
+            assertThat(e.getMessage()).doesNotContain("Exception", "INTERNAL");
         }
     }
 }

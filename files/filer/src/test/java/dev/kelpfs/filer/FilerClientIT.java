@@ -92,10 +92,10 @@ class FilerClientIT {
         try {
             action.run();
             throw new AssertionError("expected a FilerException");
-        } catch (FilerException rejected) {
-            return rejected.reason();
-        } catch (IOException other) {
-            throw new AssertionError(other);
+        } catch (FilerException e) {
+            return e.reason();
+        } catch (IOException e) {
+            throw new AssertionError(e);
         }
     }
 

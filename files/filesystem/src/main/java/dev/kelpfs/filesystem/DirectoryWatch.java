@@ -53,10 +53,10 @@ final class DirectoryWatch implements AutoCloseable {
                         next = changes.next()) {
                     if (isInDirectory(next.get())) action.run();
                 }
-            } catch (FilerException failed) {
+            } catch (FilerException e) {
                 if (isClosed()) return;
                 if (!isDisconnected)
-                    LOG.warn("cannot watch {} until the filer responds: {}", directory, failed.getMessage());
+                    LOG.warn("cannot watch {} until the filer responds: {}", directory, e.getMessage());
                 isDisconnected = true;
             }
             if (isClosed() || !pause()) return;
@@ -91,7 +91,7 @@ final class DirectoryWatch implements AutoCloseable {
         try {
             Thread.sleep(RETRY_INTERVAL);
             return true;
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }

@@ -13,7 +13,7 @@ public interface EntryLookup {
     Optional<Entry> find(EntryPath path) throws IOException;
 
     /** Lists a directory in byte order of the names, until the visitor returns false. */
-    void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException;
+    void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException;
 
     /**
      * Returns a lookup that runs within a transaction and locks the entries it finds. Listings do not see the
@@ -27,8 +27,8 @@ public interface EntryLookup {
             }
 
             @Override
-            public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
-                files.list(directory, names, visitor);
+            public void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException {
+                files.list(directory, range, visitor);
             }
         };
     }

@@ -91,7 +91,7 @@ public interface FileTree extends EntryLookup {
     <P, T> T write(
             EntryPath path,
             InputStream content,
-            WriteSpec terms,
+            WriteSpec spec,
             ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step)
             throws IOException;
@@ -100,7 +100,7 @@ public interface FileTree extends EntryLookup {
      * Stores one part of a multipart file, whose entry is written later. If writing the entry fails, the caller must
      * {@link #discard} the part.
      */
-    WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException;
+    WrittenContent store(EntryPath path, InputStream content, WriteSpec spec) throws IOException;
 
     /** Deletes data that no entry references. */
     void discard(Collection<FileChunk> unused) throws IOException;

@@ -34,8 +34,8 @@ public abstract class ForwardingFileTree implements FileTree {
     }
 
     @Override
-    public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
-        files.list(directory, names, visitor);
+    public void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException {
+        files.list(directory, range, visitor);
     }
 
     @Override
@@ -57,16 +57,16 @@ public abstract class ForwardingFileTree implements FileTree {
     public <P, T> T write(
             EntryPath path,
             InputStream content,
-            WriteSpec terms,
+            WriteSpec spec,
             ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step)
             throws IOException {
-        return files.write(path, content, terms, preparation, step);
+        return files.write(path, content, spec, preparation, step);
     }
 
     @Override
-    public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
-        return files.store(path, content, terms);
+    public WrittenContent store(EntryPath path, InputStream content, WriteSpec spec) throws IOException {
+        return files.store(path, content, spec);
     }
 
     @Override

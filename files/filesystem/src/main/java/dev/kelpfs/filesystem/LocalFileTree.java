@@ -80,8 +80,8 @@ public final class LocalFileTree implements FileTree {
             });
             written.forEach(each -> files.manifestWriter().written(each.path, each.entry));
             return result;
-        } catch (NamespaceException rejected) {
-            throw failure(rejected);
+        } catch (NamespaceException e) {
+            throw failure(e);
         }
     }
 
@@ -131,8 +131,8 @@ public final class LocalFileTree implements FileTree {
         private void put(EntryPath path, Entry entry, WriteOptions options) throws IOException {
             try {
                 written.add(new WrittenEntry(path, changes.create(path, entry, options)));
-            } catch (NamespaceException rejected) {
-                throw failure(rejected);
+            } catch (NamespaceException e) {
+                throw failure(e);
             }
         }
 
@@ -149,8 +149,8 @@ public final class LocalFileTree implements FileTree {
         private void delete(EntryPath path, DeleteOptions options) throws IOException {
             try {
                 changes.delete(path, options);
-            } catch (NamespaceException rejected) {
-                throw failure(rejected);
+            } catch (NamespaceException e) {
+                throw failure(e);
             }
         }
     }
@@ -160,8 +160,8 @@ public final class LocalFileTree implements FileTree {
         MemoryReads.requireBlockingAllowed();
         try {
             files.namespace().rename(from, to, RenameOptions.DEFAULT);
-        } catch (NamespaceException rejected) {
-            throw failure(rejected);
+        } catch (NamespaceException e) {
+            throw failure(e);
         }
     }
 
@@ -169,18 +169,18 @@ public final class LocalFileTree implements FileTree {
     public <P, T> T write(
             EntryPath path,
             InputStream content,
-            WriteSpec terms,
+            WriteSpec spec,
             ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step)
             throws IOException {
         MemoryReads.requireBlockingAllowed();
-        return files.writer().write(path, content, terms, preparation, step);
+        return files.writer().write(path, content, spec, preparation, step);
     }
 
     @Override
-    public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
+    public WrittenContent store(EntryPath path, InputStream content, WriteSpec spec) throws IOException {
         MemoryReads.requireBlockingAllowed();
-        return files.writer().store(path, content, terms);
+        return files.writer().store(path, content, spec);
     }
 
     @Override
@@ -233,7 +233,7 @@ public final class LocalFileTree implements FileTree {
         MemoryReads.requireBlockingAllowed();
         long droppedUntilNanos = files.log().droppedUntilNanos();
         if (afterNanos != 0 && afterNanos < droppedUntilNanos)
-            throw new ForgottenChangesException("the filer retains only changes after " + droppedUntilNanos);
+            throw new ChangesExpiredException("the filer retains only changes after " + droppedUntilNanos);
         new Subscription(files.log(), Ticker.system(), RemoteFileTree.changes(buckets(), afterNanos), follower::next)
                 .run(() -> false);
     }

@@ -62,22 +62,22 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
             GetFilerConfigurationResponse settings = settings(client, options);
             requireTransactions(client, options);
             return new RemoteFileTree(client, settings);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             client.close();
-            throw failed;
+            throw e;
         }
     }
 
     private static void requireTransactions(FilerClient client, FilerClientOptions options) throws IOException {
         try {
             client.conditionally().transact(List.of(), changes -> true);
-        } catch (FilerException rejected) {
-            if (rejected.reason() != Reason.REJECTED) throw rejected;
+        } catch (FilerException e) {
+            if (e.reason() != Reason.REJECTED) throw e;
             throw new IOException(
                     "the filer at " + options.filers()
                             + " does not support multi-entry transactions, which this gateway requires;"
-                            + " run Kelp's weed filer there (" + rejected.getMessage() + ")",
-                    rejected);
+                            + " run Kelp's weed filer there (" + e.getMessage() + ")",
+                    e);
         }
     }
 
@@ -86,9 +86,9 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             try {
                 return client.configuration();
-            } catch (FilerException failed) {
-                if (failed.reason() != Reason.UNREACHABLE || attempt == START_ATTEMPTS) throw failed;
-                LOG.warn("waiting for a filer at {}: {}", options.filers(), failed.getMessage());
+            } catch (FilerException e) {
+                if (e.reason() != Reason.UNREACHABLE || attempt == START_ATTEMPTS) throw e;
+                LOG.warn("waiting for a filer at {}: {}", options.filers(), e.getMessage());
             }
         }
     }
@@ -109,14 +109,14 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     }
 
     @Override
-    public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
-        if (names.inclusive() && !names.from().isEmpty() && names.from().startsWith(names.prefix())) {
-            Optional<Entry> first = find(directory.child(names.from()));
+    public void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException {
+        if (range.inclusive() && !range.from().isEmpty() && range.from().startsWith(range.prefix())) {
+            Optional<Entry> first = find(directory.child(range.from()));
             if (first.isPresent() && !visitor.test(first.get())) return;
         }
-        String after = names.from();
+        String after = range.from();
         for (int limit = INITIAL_PAGE_SIZE; ; limit = Math.min(MAX_PAGE_SIZE, limit * 8)) {
-            List<Entry> page = filer.list(directory.toString(), after, names.prefix(), limit);
+            List<Entry> page = filer.list(directory.toString(), after, range.prefix(), limit);
             for (Entry entry : page) {
                 if (!visitor.test(entry)) return;
             }
@@ -182,16 +182,16 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     public <P, T> T write(
             EntryPath path,
             InputStream content,
-            WriteSpec terms,
+            WriteSpec spec,
             ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step)
             throws IOException {
-        return filer.data().write(path.toString(), content, terms, preparation, step);
+        return filer.data().write(path.toString(), content, spec, preparation, step);
     }
 
     @Override
-    public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
-        return write(path, content, terms, written -> written, written -> written);
+    public WrittenContent store(EntryPath path, InputStream content, WriteSpec spec) throws IOException {
+        return write(path, content, spec, written -> written, written -> written);
     }
 
     @Override
@@ -238,9 +238,9 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     public void follow(long afterNanos, Follower follower) throws IOException {
         try (ChangeStream changes = filer.follow(changes(buckets, afterNanos))) {
             for (var event = changes.next(); event.isPresent(); event = changes.next()) follower.next(event.get());
-        } catch (FilerException rejected) {
-            boolean isExpired = rejected.isLogTruncated();
-            throw isExpired ? new ForgottenChangesException(String.valueOf(rejected.getMessage())) : rejected;
+        } catch (FilerException e) {
+            boolean isExpired = e.isLogTruncated();
+            throw isExpired ? new ChangesExpiredException(String.valueOf(e.getMessage())) : e;
         }
     }
 

@@ -44,9 +44,9 @@ public final class Changes {
     }
 
     /** Lists a directory and locks it until the transaction ends. Stops when the visitor returns false. */
-    public void list(EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
+    public void list(EntryPath directory, NameRange range, EntryVisitor visitor) throws IOException {
         change.held.require(directory);
-        EntryPages.list(change.entries, directory, names, visitor);
+        EntryPages.list(change.entries, directory, range, visitor);
     }
 
     /**
@@ -55,8 +55,8 @@ public final class Changes {
      * @return the resulting entry
      */
     public Entry create(EntryPath path, Entry entry, WriteOptions options) throws NamespaceException, IOException {
-        Entry wanted = adopted(path, entry);
-        return writes.write(change, path, current -> wanted, options, true);
+        Entry toWrite = adopted(path, entry);
+        return writes.write(change, path, current -> toWrite, options, true);
     }
 
     /**

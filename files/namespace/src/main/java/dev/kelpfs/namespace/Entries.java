@@ -64,10 +64,10 @@ final class Entries {
      * @param limit the maximum number of entries
      * @param maxBytes the page ends with the entry that exceeds this size
      */
-    List<Entry> page(EntryPath directory, NameRange names, int limit, int maxBytes) throws IOException {
+    List<Entry> page(EntryPath directory, NameRange range, int limit, int maxBytes) throws IOException {
         List<Entry> page = new ArrayList<>();
         int[] bytes = new int[1];
-        reader.get().list(directory, names.expecting(limit), entry -> {
+        reader.get().list(directory, range.expecting(limit), entry -> {
             page.add(entry);
             bytes[0] += entry.getSerializedSize();
             return page.size() < limit && bytes[0] < maxBytes;
@@ -104,8 +104,8 @@ final class Entries {
             return Optional.of(Entry.parseFrom(state.get()).toBuilder()
                     .setName(entry.getName())
                     .build());
-        } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException("shared state of hard link \"" + entry.getName() + "\" is corrupt", corrupt);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException("shared state of hard link \"" + entry.getName() + "\" is corrupt", e);
         }
     }
 }

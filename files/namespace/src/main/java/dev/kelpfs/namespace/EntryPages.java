@@ -23,11 +23,11 @@ final class EntryPages {
      *
      * @return the expired entries that were skipped, up to a limit
      */
-    static List<EntryPath> list(Entries entries, EntryPath directory, NameRange names, EntryVisitor visitor)
+    static List<EntryPath> list(Entries entries, EntryPath directory, NameRange range, EntryVisitor visitor)
             throws IOException {
         List<EntryPath> expired = new ArrayList<>();
-        NameRange rest = names;
-        int first = names.expected() == 0 ? FIRST_PAGE_ENTRIES : Math.min(names.expected(), MAX_PAGE_ENTRIES);
+        NameRange rest = range;
+        int first = range.expected() == 0 ? FIRST_PAGE_ENTRIES : Math.min(range.expected(), MAX_PAGE_ENTRIES);
         for (int limit = first; ; limit = Math.min(2 * limit, MAX_PAGE_ENTRIES)) {
             List<Entry> page = entries.page(directory, rest, limit, PAGE_BYTES);
             if (page.isEmpty()) return expired;
@@ -38,7 +38,7 @@ final class EntryPages {
                     expired.add(directory.child(entry.getName()));
                 }
             }
-            rest = names.continuedAfter(page.getLast().getName());
+            rest = range.continuedAfter(page.getLast().getName());
         }
     }
 }

@@ -18,11 +18,11 @@ final class HardLinks {
      *
      * @param current the existing entry at the path being written
      */
-    static Optional<Entry> ofOtherNames(Entries entries, Optional<Entry> current, Entry next) throws IOException {
-        boolean isOnlyName = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId()))
+    static Optional<Entry> ofOtherLinks(Entries entries, Optional<Entry> current, Entry next) throws IOException {
+        boolean isOnlyLink = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId()))
                 .filter(old -> old.getHardLinkCounter() <= 1)
                 .isPresent();
-        return isOnlyName ? Optional.empty() : entries.sharedState(next);
+        return isOnlyLink ? Optional.empty() : entries.sharedState(next);
     }
 
     /**
@@ -31,10 +31,10 @@ final class HardLinks {
      */
     static boolean changes(Entry shared, Entry next) {
         return next.getHardLinkCounter() < shared.getHardLinkCounter()
-                || !withoutNames(shared).equals(withoutNames(next));
+                || !withoutLinkFields(shared).equals(withoutLinkFields(next));
     }
 
-    private static Entry withoutNames(Entry entry) {
+    private static Entry withoutLinkFields(Entry entry) {
         return entry.toBuilder()
                 .clearName()
                 .clearHardLinkCounter()

@@ -100,11 +100,11 @@ final class MovedFiles {
             Optional<Entry> file =
                     namespace.find(path).filter(now -> Changes.ids(now).equals(Changes.ids(adopted)));
             if (!pathTtl.isNone() && file.isPresent()) tryChangeTtl(path, path, file.get(), pathTtl);
-        } catch (NamespaceException | IOException failed) {
+        } catch (NamespaceException | IOException e) {
             LOG.warn(
                     "{} was moved, but its data remains in volumes that will not expire with it: {}",
                     path,
-                    failed.getMessage());
+                    e.getMessage());
         }
     }
 
@@ -142,7 +142,7 @@ final class MovedFiles {
     }
 
     /** Extends the TTL of files whose destination has a longer TTL. Called before the move. */
-    void lengthen(EntryPath from, EntryPath to) throws NamespaceException, IOException {
+    void extendTtls(EntryPath from, EntryPath to) throws NamespaceException, IOException {
         protect(from, to, false);
         visit(from, (path, file) -> {
             Optional<Ttl> next = ttlAfterMove(path, file, path.moved(from, to)).filter(time -> livesLonger(file, time));
@@ -151,7 +151,7 @@ final class MovedFiles {
     }
 
     /** Shortens the TTL of files whose destination has a shorter TTL. Called after the move. */
-    void shorten(EntryPath from, EntryPath to) {
+    void shortenTtls(EntryPath from, EntryPath to) {
         try {
             protect(from, to, true);
             visit(to, (path, file) -> {
@@ -159,12 +159,12 @@ final class MovedFiles {
                         ttlAfterMove(path.moved(to, from), file, path).filter(time -> !livesLonger(file, time));
                 if (next.isPresent()) change(path, path, next.get());
             });
-        } catch (NamespaceException | IOException failed) {
+        } catch (NamespaceException | IOException e) {
             LOG.warn(
                     "{} was moved to {}, but the new path's rules could not be applied to some files: {}",
                     from,
                     to,
-                    failed.getMessage());
+                    e.getMessage());
         }
     }
 
@@ -198,20 +198,20 @@ final class MovedFiles {
      *
      * @param rulePath the path whose rules determine where the data is stored
      */
-    private void change(EntryPath path, EntryPath place, Ttl next) throws NamespaceException, IOException {
+    private void change(EntryPath path, EntryPath rulePath, Ttl next) throws NamespaceException, IOException {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Optional<Entry> file = namespace.find(path);
             if (file.isEmpty() || file.get().hasRemoteEntry()) return;
-            if (tryChangeTtl(path, place, file.get(), next)) return;
+            if (tryChangeTtl(path, rulePath, file.get(), next)) return;
         }
         throw new NamespaceException(
                 Reason.BUSY, path + " kept changing while its data was being copied; try again later");
     }
 
-    private boolean tryChangeTtl(EntryPath path, EntryPath place, Entry file, Ttl next)
+    private boolean tryChangeTtl(EntryPath path, EntryPath rulePath, Entry file, Ttl next)
             throws NamespaceException, IOException {
         long now = entries.nowSeconds();
-        List<FileChunk> copies = data.copy(place, file.getChunksList(), next);
+        List<FileChunk> copies = data.copy(rulePath, file.getChunksList(), next);
         boolean[] isSame = new boolean[1];
         boolean isKnown = false;
         try {
@@ -225,10 +225,10 @@ final class MovedFiles {
                     WriteOptions.DEFAULT.withSameContent());
             isKnown = true;
             return isSame[0];
-        } catch (NamespaceException rejected) {
+        } catch (NamespaceException e) {
             isKnown = true;
             isSame[0] = false;
-            throw rejected;
+            throw e;
         } finally {
             // If the outcome is unknown, keep the copies, since the entry may reference them.
             if (isKnown && !isSame[0]) data.discard(copies);

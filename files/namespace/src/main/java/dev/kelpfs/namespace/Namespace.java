@@ -148,8 +148,8 @@ public final class Namespace implements AutoCloseable {
         try {
             namespace.renamePublisher.resume();
             return namespace;
-        } catch (NamespaceException locked) {
-            throw new IllegalStateException("no locks should be held yet", locked);
+        } catch (NamespaceException e) {
+            throw new IllegalStateException("no locks should be held yet", e);
         }
     }
 
@@ -237,8 +237,8 @@ public final class Namespace implements AutoCloseable {
      * Lists a directory in byte order of the names, until the visitor returns false. A file or missing directory has no
      * entries. Concurrently created or deleted entries may be missed; all others are visited exactly once.
      */
-    public void list(EntryPath directory, NameRange names, EntryVisitor visitor) throws IOException {
-        expire(EntryPages.list(entries, directory, names, visitor));
+    public void list(EntryPath directory, NameRange range, EntryVisitor visitor) throws IOException {
+        expire(EntryPages.list(entries, directory, range, visitor));
     }
 
     /**
@@ -352,9 +352,9 @@ public final class Namespace implements AutoCloseable {
             throws NamespaceException, IOException {
         boolean isRejected = !options.replaces() && find(to).isPresent();
         if (isRejected || !moved.mayChange(from, to)) return move(from, to, options);
-        moved.lengthen(from, to);
+        moved.extendTtls(from, to);
         Optional<SubscribeMetadataResponse> event = move(from, to, options);
-        if (event.isPresent()) moved.shorten(from, to);
+        if (event.isPresent()) moved.shortenTtls(from, to);
         return event;
     }
 
@@ -373,9 +373,9 @@ public final class Namespace implements AutoCloseable {
                 if (contents.isPresent())
                     renamePublisher.start(event.orElseThrow().getTsNs(), contents.get(), held.handOver());
                 return event;
-            } catch (IOException unknown) {
+            } catch (IOException e) {
                 if (contents.isPresent()) renamePublisher.startIfCommitted(contents.get(), held);
-                throw unknown;
+                throw e;
             }
         });
     }
@@ -471,7 +471,7 @@ public final class Namespace implements AutoCloseable {
                 }
                 change.commit();
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

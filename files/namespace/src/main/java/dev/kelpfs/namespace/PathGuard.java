@@ -98,9 +98,9 @@ final class PathGuard {
             requireChangeable(path, current.get(), nowSeconds);
             // A locked object's metadata may change; the S3 gateway enforces its own rules for that.
             boolean isLocked = ObjectLockRules.protects(current.get(), nowSeconds, true);
-            if (isLocked && hasOtherData(current.get(), next)) throw NamespaceException.locked(path);
+            if (isLocked && hasDifferentData(current.get(), next)) throw NamespaceException.locked(path);
         }
-        requireOneName(path, rule, current, next);
+        requireNotHardLinked(path, rule, current, next);
         int maxNameBytes = rule.getMaxFileNameLength();
         if (maxNameBytes > 0 && next.getNameBytes().size() > maxNameBytes) {
             throw new NamespaceException(
@@ -108,7 +108,7 @@ final class PathGuard {
         }
         // Treat truncation as a change too: a client replacing a file may truncate it first, and must be rejected
         // before the old content is lost.
-        boolean isChanged = current.isPresent() && !next.hasRemoteEntry() && hasOtherData(current.get(), next);
+        boolean isChanged = current.isPresent() && !next.hasRemoteEntry() && hasDifferentData(current.get(), next);
         if (rule.getReadOnly() && (isChanged || addsData(current, next))) {
             throw new NamespaceException(Reason.READ_ONLY, rules.get().describeReadOnly(rule));
         }
@@ -128,7 +128,7 @@ final class PathGuard {
                             + " copy the file to modify it");
         }
         boolean isLocked = ObjectLockRules.protects(shared.get(), nowSeconds, true);
-        if (isLocked && hasOtherData(shared.get(), next)) throw NamespaceException.locked(path);
+        if (isLocked && hasDifferentData(shared.get(), next)) throw NamespaceException.locked(path);
     }
 
     /**
@@ -145,7 +145,7 @@ final class PathGuard {
                 PathConf rule = rule(next);
                 if (rule.getReadOnly())
                     throw new NamespaceException(Reason.READ_ONLY, rules.get().describeReadOnly(rule));
-                requireOneName(next, rule, Optional.empty(), entry);
+                requireNotHardLinked(next, rule, Optional.empty(), entry);
                 return !EntryMode.isDirectory(entry) || rules.get().mayRejectBelow(next);
             }
 
@@ -155,7 +155,7 @@ final class PathGuard {
     }
 
     /** Rejects hard-linking a protected file, which would let it be modified through the other path. */
-    private static void requireOneName(EntryPath path, PathConf rule, Optional<Entry> current, Entry next)
+    private static void requireNotHardLinked(EntryPath path, PathConf rule, Optional<Entry> current, Entry next)
             throws NamespaceException {
         if (!rule.getReadOnly() && !rule.getWorm()) return;
         int known = current.filter(old -> old.getHardLinkId().equals(next.getHardLinkId()))
@@ -221,7 +221,7 @@ final class PathGuard {
     }
 
     /** Returns whether the data differs. Appends and partial overwrites count, not just replacing the whole content. */
-    private static boolean hasOtherData(Entry current, Entry next) {
+    private static boolean hasDifferentData(Entry current, Entry next) {
         return !current.getContent().equals(next.getContent())
                 || !EntryRules.visibleData(current).equals(EntryRules.visibleData(next));
     }

@@ -108,21 +108,21 @@ final class PathLocks {
      * @throws NamespaceException BUSY if a lock was not released in time
      */
     <T> T run(Collection<String> keys, Step<T> step) throws NamespaceException, IOException {
-        Set<String> wanted = new TreeSet<>(keys);
+        Set<String> required = new TreeSet<>(keys);
         Claim own = null;
         boolean isRestart = false;
         try {
             while (true) {
-                try (Held held = acquire(wanted)) {
+                try (Held held = acquire(required)) {
                     return step.run(held);
-                } catch (MissingLock missing) {
+                } catch (MissingLock e) {
                     // Wait for another step only on the first restart, so that two steps never wait for each other.
                     CountDownLatch other = null;
                     if (!isRestart) {
-                        own = new Claim(missing.key, new CountDownLatch(1));
-                        other = firstClaims.putIfAbsent(missing.key, own.end);
+                        own = new Claim(e.key, new CountDownLatch(1));
+                        other = firstClaims.putIfAbsent(e.key, own.end);
                     }
-                    if (other == null || !await(other, missing.key)) wanted.add(missing.key);
+                    if (other == null || !await(other, e.key)) required.add(e.key);
                     isRestart = true;
                 }
             }
@@ -139,7 +139,7 @@ final class PathLocks {
     private boolean await(CountDownLatch end, String key) throws IOException {
         try {
             return end.await(contentionWait.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + key);
         }
@@ -151,7 +151,7 @@ final class PathLocks {
                     .orElseThrow(() -> new NamespaceException(
                             Reason.BUSY,
                             keys + " locked by another change for " + LOCK_TIMEOUT.toSeconds() + " s; try again"));
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + keys);
         }
@@ -164,20 +164,20 @@ final class PathLocks {
      */
     Optional<Held> acquire(Set<String> keys, Duration limit) throws InterruptedException {
         // Maps each key to whether its lock is exclusive. The root needs no lock because it cannot be moved.
-        TreeMap<String, Boolean> wanted = new TreeMap<>();
+        TreeMap<String, Boolean> required = new TreeMap<>();
         for (String key : keys) {
             if (key.startsWith("/")) {
                 for (int end = key.lastIndexOf('/'); end > 0; end = key.lastIndexOf('/', end - 1)) {
-                    wanted.putIfAbsent(key.substring(0, end), false);
+                    required.putIfAbsent(key.substring(0, end), false);
                 }
             }
-            wanted.put(key, true);
+            required.put(key, true);
         }
-        List<Acquired> taken = new ArrayList<>(wanted.size());
+        List<Acquired> taken = new ArrayList<>(required.size());
         Held held = new Held(keys, taken);
         boolean complete = false;
         try {
-            for (Map.Entry<String, Boolean> next : wanted.entrySet()) {
+            for (Map.Entry<String, Boolean> next : required.entrySet()) {
                 if (!take(next.getKey(), next.getValue(), limit, taken)) return Optional.empty();
             }
             complete = true;

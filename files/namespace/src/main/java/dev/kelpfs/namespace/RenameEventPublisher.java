@@ -75,7 +75,7 @@ final class RenameEventPublisher implements AutoCloseable {
         threads.execute(() -> {
             try (held) {
                 publish(number, move);
-            } catch (InterruptedException closing) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -96,7 +96,7 @@ final class RenameEventPublisher implements AutoCloseable {
                     return log.moves().find(move);
                 });
                 if (number.isPresent()) publish(number.getAsLong(), move);
-            } catch (InterruptedException closing) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -119,13 +119,13 @@ final class RenameEventPublisher implements AutoCloseable {
             if (Thread.interrupted()) throw new InterruptedException();
             try {
                 return step.run();
-            } catch (IOException | NamespaceException failed) {
+            } catch (IOException | NamespaceException e) {
                 LOG.error(
                         "failed to publish events for the contents of {} (renamed to {}); retrying in {} s: {}",
                         move.getFrom(),
                         move.getTo(),
                         RETRY_SECONDS,
-                        failed.getMessage());
+                        e.getMessage());
                 TimeUnit.SECONDS.sleep(RETRY_SECONDS);
             }
         }
@@ -138,7 +138,7 @@ final class RenameEventPublisher implements AutoCloseable {
         try {
             if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS))
                 LOG.warn("rename event publisher did not stop in time");
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

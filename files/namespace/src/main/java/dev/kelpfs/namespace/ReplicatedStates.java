@@ -94,8 +94,8 @@ final class ReplicatedStates {
         out.useDeterministicSerialization();
         try {
             entry.writeTo(out);
-        } catch (IOException impossible) {
-            throw new IllegalStateException("array does not match the entry's serialized size", impossible);
+        } catch (IOException e) {
+            throw new IllegalStateException("array does not match the entry's serialized size", e);
         }
         return bytes;
     }

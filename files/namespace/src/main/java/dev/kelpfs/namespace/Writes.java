@@ -46,11 +46,11 @@ final class Writes {
         if (current.isPresent()) change.held.requireLink(current.get());
         options.precondition().check(current);
         PathConf rule = guard.rule(path);
-        Entry wanted = ImpliedDirectory.unmark(edit.apply(current));
-        change.held.requireLink(wanted);
+        Entry edited = ImpliedDirectory.unmark(edit.apply(current));
+        change.held.requireLink(edited);
         Optional<Entry> shared =
-                options.isSameContent() ? Optional.empty() : HardLinks.ofOtherNames(change.entries, current, wanted);
-        Entry ruled = options.isSameContent() ? wanted : PathGuard.keepProtection(rule, shared, wanted);
+                options.isSameContent() ? Optional.empty() : HardLinks.ofOtherLinks(change.entries, current, edited);
+        Entry ruled = options.isSameContent() ? edited : PathGuard.keepProtection(rule, shared, edited);
         Entry sent = options.isComplete() ? guard.protect(rule, current, ruled, change.entries.nowSeconds()) : ruled;
         // Skip the default TTL: internal rewrites set the TTL themselves, and adding a hard link must not make an
         // existing file expire.
@@ -100,7 +100,7 @@ final class Writes {
             return data.files(path.name()) <= first.getChunksCount()
                     ? directory
                     : BucketPaths.sharingCollection(directory);
-        } catch (IOException unknown) {
+        } catch (IOException e) {
             return BucketPaths.sharingCollection(directory);
         }
     }

@@ -155,8 +155,8 @@ class NamespaceCrashTest {
                     try {
                         operation = operate(namespace);
                         awaitRenameEvents();
-                    } catch (IOException crashed) {
-                        if (!process.hasCrashed()) throw crashed;
+                    } catch (IOException e) {
+                        if (!process.hasCrashed()) throw e;
                         recover(before, "crash");
                         return process.writes();
                     }
@@ -166,8 +166,8 @@ class NamespaceCrashTest {
                     }
                     assertThat(tree(namespace)).as(name + " after " + operation).isEqualTo(model.toString());
                 }
-            } catch (IOException crashedAtOpen) {
-                if (!process.hasCrashed()) throw crashedAtOpen;
+            } catch (IOException e) {
+                if (!process.hasCrashed()) throw e;
             }
             recover(model, "all");
             return process.writes();
@@ -234,9 +234,9 @@ class NamespaceCrashTest {
             try {
                 operation.run();
                 assertThat(isPossible).as(name + ": " + what + " succeeded").isTrue();
-            } catch (NamespaceException rejected) {
+            } catch (NamespaceException e) {
                 assertThat(isPossible)
-                        .as(name + ": " + what + " was rejected: " + rejected.getMessage())
+                        .as(name + ": " + what + " was rejected: " + e.getMessage())
                         .isFalse();
             }
             return what;
@@ -314,8 +314,8 @@ class NamespaceCrashTest {
                             .getChunksList()
                             .forEach(chunk -> unneeded.add(chunk.getFid().getFileKey()));
                     return true;
-                } catch (IOException corrupt) {
-                    throw new AssertionError(corrupt);
+                } catch (IOException e) {
+                    throw new AssertionError(e);
                 }
             });
             TreeSet<Long> published = new TreeSet<>();

@@ -150,7 +150,7 @@ class NamespaceHistoryTest {
                             .map(entry -> "" + entry.getAttributes().getUid())
                             .orElse("none");
             };
-        } catch (NamespaceException rejected) {
+        } catch (NamespaceException e) {
             return "refused";
         }
     }

@@ -109,8 +109,8 @@ class NamespaceTest {
             try {
                 create("/buckets/one/f", 0600);
                 wasDeletedBefore.set(isDeleted.get());
-            } catch (NamespaceException | IOException failed) {
-                throw new IllegalStateException(failed);
+            } catch (NamespaceException | IOException e) {
+                throw new IllegalStateException(e);
             }
         });
         Await.until(
@@ -170,8 +170,8 @@ class NamespaceTest {
     private static DataDeletion parse(JournalRecord record) {
         try {
             return DataDeletion.parseFrom(record.bytes());
-        } catch (IOException corrupt) {
-            throw new AssertionError(corrupt);
+        } catch (IOException e) {
+            throw new AssertionError(e);
         }
     }
 

@@ -58,8 +58,8 @@ class PathLocksTest {
                     Await.MAX_TIMEOUT,
                     () -> writers.stream()
                             .allMatch(each -> each == writer || each.getState() == Thread.State.TIMED_WAITING));
-        } catch (InterruptedException stopped) {
-            throw new IllegalStateException(stopped);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         }
         exists.set(true);
         return file;

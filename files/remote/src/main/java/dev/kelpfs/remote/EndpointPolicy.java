@@ -95,8 +95,8 @@ public enum EndpointPolicy {
             try {
                 byte[] start = InetAddress.getByName(text.substring(0, slash)).getAddress();
                 return new Network(new BigInteger(1, start), start.length, Integer.parseInt(text.substring(slash + 1)));
-            } catch (UnknownHostException impossible) {
-                throw new IllegalStateException(impossible);
+            } catch (UnknownHostException e) {
+                throw new IllegalStateException(e);
             }
         }
 
@@ -144,8 +144,8 @@ public enum EndpointPolicy {
     private static InetAddress[] resolve(String host) throws IOException {
         try {
             return InetAddress.getAllByName(host.startsWith("[") ? host.substring(1, host.length() - 1) : host);
-        } catch (UnknownHostException unknown) {
-            throw new IOException("unknown host " + host, unknown);
+        } catch (UnknownHostException e) {
+            throw new IOException("unknown host " + host, e);
         }
     }
 

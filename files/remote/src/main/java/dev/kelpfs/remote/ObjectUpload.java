@@ -26,9 +26,9 @@ public final class ObjectUpload {
         ObjectUpload upload = new ObjectUpload();
         try {
             return storage.put(bucket, key, (offset, length) -> upload.open(content, offset, length), bytes, mime);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             IOException reason = upload.readFailure.get();
-            throw reason == null ? failed : reason;
+            throw reason == null ? e : reason;
         }
     }
 
@@ -37,9 +37,9 @@ public final class ObjectUpload {
         readFailure.set(null);
         try {
             return new ErrorTrackingStream(content.open(offset, length));
-        } catch (IOException failed) {
-            readFailure.set(failed);
-            throw failed;
+        } catch (IOException e) {
+            readFailure.set(e);
+            throw e;
         }
     }
 
@@ -54,8 +54,8 @@ public final class ObjectUpload {
         public int read() throws IOException {
             try {
                 return super.read();
-            } catch (IOException failed) {
-                throw recordFailure(failed);
+            } catch (IOException e) {
+                throw recordFailure(e);
             }
         }
 
@@ -63,8 +63,8 @@ public final class ObjectUpload {
         public int read(byte[] bytes, int from, int count) throws IOException {
             try {
                 return super.read(bytes, from, count);
-            } catch (IOException failed) {
-                throw recordFailure(failed);
+            } catch (IOException e) {
+                throw recordFailure(e);
             }
         }
 

@@ -41,8 +41,8 @@ record ConnectionSettings(ServerAddress filer, String replication, int chunkByte
         DataAccess data;
         try {
             data = DataAccess.parse(configuration.get(ACCESS, "direct"));
-        } catch (IllegalArgumentException unknown) {
-            throw new IOException(ACCESS + " " + unknown.getMessage(), unknown);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(ACCESS + " " + e.getMessage(), e);
         }
         return new ConnectionSettings(
                 new ServerAddress(host, port, grpcPort),

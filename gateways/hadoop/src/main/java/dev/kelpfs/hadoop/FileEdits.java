@@ -65,9 +65,9 @@ final class FileEdits {
                     isUnchanged.set(now.equals(current));
                     return isUnchanged.get() ? changed : now;
                 });
-            } catch (FilerException rejected) {
-                if (rejected.changedNothing()) discardNew(changed, current);
-                throw rejected;
+            } catch (FilerException e) {
+                if (e.changedNothing()) discardNew(changed, current);
+                throw e;
             }
             if (isUnchanged.get()) return;
             discardNew(changed, current);

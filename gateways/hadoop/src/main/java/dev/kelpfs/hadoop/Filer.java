@@ -90,7 +90,7 @@ final class Filer {
         Filer known = SHARED.get(settings);
         if (known != null) return known;
         ClientTls tls = SecurityFile.tls();
-        return SHARED.computeIfAbsent(settings, wanted -> new Filer(wanted, tls));
+        return SHARED.computeIfAbsent(settings, key -> new Filer(key, tls));
     }
 
     int chunkBytes() {
@@ -192,8 +192,8 @@ final class Filer {
                     .setIsDeleteData(true)
                     .setIsRecursive(recursive)
                     .build());
-        } catch (FilerException rejected) {
-            if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
+        } catch (FilerException e) {
+            if (e.reason() != Reason.NOT_EMPTY) throw e;
             throw new PathIsNotEmptyDirectoryException(path);
         }
     }
@@ -258,8 +258,8 @@ final class Filer {
                 () -> {
                     try {
                         return store(path, content, offset, synced);
-                    } catch (IOException failed) {
-                        throw new UncheckedIOException(failed);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
                     }
                 },
                 uploads);
@@ -273,9 +273,9 @@ final class Filer {
     static FileChunk await(CompletableFuture<FileChunk> chunk) throws IOException {
         try {
             return chunk.join();
-        } catch (CompletionException failed) {
-            if (failed.getCause() instanceof UncheckedIOException notStored) throw notStored.getCause();
-            throw failed;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException notStored) throw notStored.getCause();
+            throw e;
         }
     }
 

@@ -58,8 +58,8 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         CompletableFuture<FSDataInputStream> opened = new CompletableFuture<>();
         try {
             opened.complete(open(path, policy));
-        } catch (IOException failed) {
-            opened.completeExceptionally(failed);
+        } catch (IOException e) {
+            opened.completeExceptionally(e);
         }
         return opened;
     }
@@ -235,10 +235,10 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
 
     @Override
     protected RemoteIterator<LocatedFileStatus> listLocatedStatus(Path path, PathFilter filter) throws IOException {
-        RemoteIterator<FileStatus> wanted = RemoteIterators.filteringRemoteIterator(
+        RemoteIterator<FileStatus> filtered = RemoteIterators.filteringRemoteIterator(
                 listStatusIterator(path), status -> filter.accept(status.getPath()));
         return RemoteIterators.mappingRemoteIterator(
-                wanted, status -> new EntryStatus.Located(status, getFileBlockLocations(status, 0, status.getLen())));
+                filtered, status -> new EntryStatus.Located(status, getFileBlockLocations(status, 0, status.getLen())));
     }
 
     @Override

@@ -143,9 +143,9 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         try {
             if (failure != null) throw earlierFailure(failure);
             addAll(true, synced);
-        } catch (IOException failed) {
-            if (failure == null) discardUnused(failed);
-            throw failed;
+        } catch (IOException e) {
+            if (failure == null) discardUnused(e);
+            throw e;
         } finally {
             block = NONE;
             spare = NONE;
@@ -212,7 +212,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         synced = true;
         try {
             filer.sync(path, volumes);
-        } catch (IOException full) {
+        } catch (IOException e) {
             rewriteSynced();
         }
     }
@@ -280,14 +280,15 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         try {
             attempt.run();
             isDone = true;
-        } catch (IOException failed) {
-            failure = failed;
-            discardUnused(failed);
-            throw failed;
+        } catch (IOException e) {
+            failure = e;
+            discardUnused(e);
+            throw e;
         } finally {
             if (!isDone) {
                 // Record unchecked exceptions too, so that a later close cannot report success after data was lost.
-                if (failure == null) failure = new IOException("unexpected error; see the exception thrown by the earlier call");
+                if (failure == null)
+                    failure = new IOException("unexpected error; see the exception thrown by the earlier call");
                 statistics.addFailure();
             }
         }
@@ -300,15 +301,15 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
         while (!uploads.isEmpty()) {
             try {
                 stored.add(Filer.await(uploads.remove().chunk));
-            } catch (IOException | RuntimeException neverStored) {
-                failed.addSuppressed(neverStored);
+            } catch (IOException | RuntimeException e) {
+                failed.addSuppressed(e);
             }
         }
         try {
             if (isCertain && !stored.isEmpty()) filer.discard(stored);
-        } catch (IOException | RuntimeException discardFailure) {
+        } catch (IOException | RuntimeException e) {
             // volume.fsck will find the orphaned data.
-            failed.addSuppressed(discardFailure);
+            failed.addSuppressed(e);
         }
         stored.clear();
     }

@@ -33,15 +33,15 @@ final class SecurityFile {
      * @throws IOException if the file is unusable; the message gives the reason
      */
     static ClientTls tls() throws IOException {
-        ConfigurationDirectory places =
+        ConfigurationDirectory directories =
                 ConfigurationDirectory.of("", Optional.of(Path.of(System.getProperty("user.home", "/"))));
         try {
             Configuration settings = new ConfigurationLoader(
-                            places, FILES, System.getenv(), new KnownKeys(List.of(TlsSettings.KEYS)))
+                            directories, FILES, System.getenv(), new KnownKeys(List.of(TlsSettings.KEYS)))
                     .loadStrict(List.of("security"), Configuration.of(Map.of()));
             return new TlsSettings(settings, FILES).client();
-        } catch (ConfigurationException unusable) {
-            throw new IOException(unusable.getMessage(), unusable);
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 }

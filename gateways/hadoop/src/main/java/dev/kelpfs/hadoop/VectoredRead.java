@@ -48,9 +48,9 @@ final class VectoredRead {
                         .flip();
                 range.getData().complete(data);
             }
-        } catch (IOException | RuntimeException | OutOfMemoryError failed) {
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
             // Fail the futures so that the caller does not wait forever, even if buffer allocation runs out of memory.
-            merged.ranges().forEach(range -> range.getData().completeExceptionally(failed));
+            merged.ranges().forEach(range -> range.getData().completeExceptionally(e));
         }
     }
 }

@@ -131,7 +131,7 @@ class KelpFileSystemIT {
                 try {
                     files.create(new Path("/race/lock"), false).close();
                     return true;
-                } catch (FileAlreadyExistsException lost) {
+                } catch (FileAlreadyExistsException e) {
                     return false;
                 }
             });
@@ -140,7 +140,7 @@ class KelpFileSystemIT {
                 try {
                     context.rename(other, new Path("/race/committed"), Options.Rename.NONE);
                     return true;
-                } catch (FileAlreadyExistsException lost) {
+                } catch (FileAlreadyExistsException e) {
                     return false;
                 }
             });

@@ -74,8 +74,8 @@ public final class Identities {
         S3ApiConfiguration.Builder file = S3ApiConfiguration.newBuilder();
         try {
             JsonFormat.parser().ignoringUnknownFields().merge(json, file);
-        } catch (InvalidProtocolBufferException invalid) {
-            throw new IllegalArgumentException("invalid identities JSON: " + invalid.getMessage(), invalid);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("invalid identities JSON: " + e.getMessage(), e);
         }
         file.getPoliciesList().forEach(policy -> Policy.ofIdentity(policy.getContent()));
         if (file.getServiceAccountsList().stream().anyMatch(account -> account.getExpiration() != 0)) {

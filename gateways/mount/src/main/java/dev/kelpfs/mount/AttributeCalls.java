@@ -102,12 +102,12 @@ final class AttributeCalls {
             if (open.isPresent()) open.get().resize(requested.size().getAsLong(), requested.losesPrivileges());
             else valid = resize(node, requested);
         }
-        boolean hasOthers = requested.mode().isPresent()
+        boolean hasNonSizeChanges = requested.mode().isPresent()
                 || requested.uid().isPresent()
                 || requested.gid().isPresent()
                 || requested.accessedNs().isPresent()
                 || requested.modifiedNs().isPresent();
-        if (hasOthers || requested.size().isEmpty()) {
+        if (hasNonSizeChanges || requested.size().isEmpty()) {
             int mode = node.attributes().mode();
             boolean isUnlinked = mount.nodes().path(node).isEmpty();
             if (open.isPresent() && (isUnlinked || open.get().hasChanges()))
@@ -161,7 +161,7 @@ final class AttributeCalls {
      *
      * @return how long the node's attributes may be cached
      */
-    private long modify(Inode node, Change filled) throws IOException {
+    private long modify(Inode node, Change modification) throws IOException {
         MustWaitException.check();
         Freshness.Mark mark = mount.freshness().mark();
         Entry changed;
@@ -172,7 +172,7 @@ final class AttributeCalls {
                     .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
             EntryModification.Builder change = EntryModification.newBuilder().setPath(path);
             if (node != mount.nodes().root()) change.setInode(node.attributes().inode());
-            filled.put(change);
+            modification.put(change);
             changed = mount.remote().modify(change);
         } finally {
             // Release the rename lock before taking the file's lock to avoid a deadlock: commits take them in the
@@ -204,7 +204,7 @@ final class AttributeCalls {
         String name = request.textAt(8);
         requireSupported(name);
         Inode node = mount.nodes().get(request.node());
-        if (node.attributes().isPlain()) throw new ErrnoException(Errno.ENODATA, name);
+        if (node.attributes().hasNoXattrs()) throw new ErrnoException(Errno.ENODATA, name);
         ByteString value = entry(node).getExtendedMap().get(AttributeMapping.EXTENDED + name);
         if (value == null) throw new ErrnoException(Errno.ENODATA, name);
         respond(value.toByteArray(), request.intAt(0), response);
@@ -219,7 +219,7 @@ final class AttributeCalls {
     void listExtended(FuseRequest request, FuseResponse response) throws IOException {
         Inode node = mount.nodes().get(request.node());
         ByteArrayOutputStream names = new ByteArrayOutputStream();
-        if (!node.attributes().isPlain()) {
+        if (!node.attributes().hasNoXattrs()) {
             for (String key : entry(node).getExtendedMap().keySet()) {
                 if (!key.startsWith(AttributeMapping.EXTENDED)) continue;
                 names.writeBytes(
@@ -254,7 +254,7 @@ final class AttributeCalls {
         requireSupported(name);
         Inode node = mount.nodes().get(request.node());
         String key = AttributeMapping.EXTENDED + name;
-        if (node.attributes().isPlain() || !entry(node).containsExtended(key))
+        if (node.attributes().hasNoXattrs() || !entry(node).containsExtended(key))
             throw new ErrnoException(Errno.ENODATA, name);
         changeExtended(node, change -> change.addRemovedExtended(key));
     }

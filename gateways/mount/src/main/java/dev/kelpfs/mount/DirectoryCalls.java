@@ -82,11 +82,11 @@ final class DirectoryCalls {
                     Optional<Entry> entry;
                     try {
                         entry = path.isEmpty() ? Optional.empty() : listing.at(path, offset - 2);
-                    } catch (IOException failed) {
+                    } catch (IOException e) {
                         // Return the partial page, since its entries' lookup counts are already incremented. The next
                         // request reports the error.
                         if (offset > request.longAt(8)) return;
-                        throw failed;
+                        throw e;
                     }
                     if (entry.isEmpty()) return;
                     if (hidden.test(

@@ -52,20 +52,20 @@ final class DirectoryTimes {
     }
 
     /** Flushes the timestamps to the filer. Must be called from a single thread. */
-    void store() {
+    void flush() {
         Map<Inode, Long> now;
         synchronized (changed) {
             now = Map.copyOf(changed);
         }
         for (Map.Entry<Inode, Long> each : now.entrySet()) {
-            store(each.getKey(), each.getValue());
+            flush(each.getKey(), each.getValue());
             synchronized (changed) {
                 changed.remove(each.getKey(), each.getValue());
             }
         }
     }
 
-    private void store(Inode directory, long time) {
+    private void flush(Inode directory, long time) {
         mount.renames().readLock().lock();
         try {
             String path = mount.nodes().path(directory).orElse("/");
@@ -77,8 +77,8 @@ final class DirectoryTimes {
                             .setModifiedNs(time)
                             .setChangedNs(time));
             mount.freshness().recordLocalChange(directory);
-        } catch (IOException failed) {
-            LOG.debug("failed to update a directory's timestamp: {}", failed.getMessage());
+        } catch (IOException e) {
+            LOG.debug("failed to update a directory's timestamp: {}", e.getMessage());
         } finally {
             mount.renames().readLock().unlock();
         }

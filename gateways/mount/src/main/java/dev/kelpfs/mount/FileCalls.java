@@ -27,13 +27,13 @@ final class FileCalls {
 
     private final MountContext mount;
     private final OpenInodes files;
-    private final NamespaceCalls names;
+    private final NamespaceCalls namespace;
     private final FileLockCalls locks;
 
-    FileCalls(MountContext mount, OpenInodes files, NamespaceCalls names, FileLockCalls locks) {
+    FileCalls(MountContext mount, OpenInodes files, NamespaceCalls namespace, FileLockCalls locks) {
         this.mount = mount;
         this.files = files;
-        this.names = names;
+        this.namespace = namespace;
         this.locks = locks;
     }
 
@@ -43,7 +43,8 @@ final class FileCalls {
         int flags = request.intAt(0);
         Freshness.Mark mark = mount.freshness().mark();
         files.requireStorable();
-        Created created = names.create(directory, name, request, FileModes.REGULAR | (request.intAt(4) & PERMISSIONS));
+        Created created =
+                namespace.create(directory, name, request, FileModes.REGULAR | (request.intAt(4) & PERMISSIONS));
         if (!created.isNew() && (flags & OpenFlags.EXCLUSIVE) != 0) throw new ErrnoException(Errno.EEXIST, name);
         FileAttributes seen = mount.attributes().of(created.entry());
         Inode node = mount.nodes().lookup(directory, name, seen);
@@ -56,10 +57,10 @@ final class FileCalls {
         } else {
             try {
                 open(node, flags, request.intAt(12), response);
-            } catch (IOException | RuntimeException failed) {
+            } catch (IOException | RuntimeException e) {
                 // The kernel never receives the node, so undo the lookup.
                 mount.nodes().forget(node.id(), 1);
-                throw failed;
+                throw e;
             }
         }
     }
@@ -100,9 +101,9 @@ final class FileCalls {
                 entry = current(node, flags);
             }
             file.refresh(entry, mount.attributes().of(entry), mark);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             files.release(node);
-            throw failed;
+            throw e;
         }
         long stamp = ContentStamp.of(entry);
         boolean keepsCache = node.contentStamp() == stamp;

@@ -197,8 +197,8 @@ final class FileLockCalls {
                                 .setKey(file.getKey())
                                 .addAllLocks(file.getValue())
                                 .build());
-            } catch (IOException unreachable) {
-                LOG.warn("failed to renew the locks on {}: {}", file.getKey(), unreachable.getMessage());
+            } catch (IOException e) {
+                LOG.warn("failed to renew the locks on {}: {}", file.getKey(), e.getMessage());
             }
         }
     }

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /** Dispatches each FUSE request to its handler. Thread-safe. */
 record FileSystemCalls(
         InodeTable nodes,
-        NamespaceCalls names,
+        NamespaceCalls namespace,
         AttributeCalls attributes,
         DirectoryCalls directories,
         FileCalls files,
@@ -29,16 +29,16 @@ record FileSystemCalls(
     @Override
     public void handle(FuseRequest request, FuseResponse response) throws IOException {
         switch (request.operation()) {
-            case Operation.LOOKUP -> names.lookup(request, response);
-            case Operation.MKDIR -> names.makeDirectory(request, response);
-            case Operation.MKNOD -> names.makeNode(request, response);
-            case Operation.SYMLINK -> names.makeSymlink(request, response);
-            case Operation.LINK -> names.link(request, response);
-            case Operation.READLINK -> names.readSymlink(request, response);
-            case Operation.UNLINK -> names.delete(request, false);
-            case Operation.RMDIR -> names.delete(request, true);
-            case Operation.RENAME -> names.rename(request, 0, 8);
-            case Operation.RENAME2 -> names.rename(request, request.intAt(8), 16);
+            case Operation.LOOKUP -> namespace.lookup(request, response);
+            case Operation.MKDIR -> namespace.makeDirectory(request, response);
+            case Operation.MKNOD -> namespace.makeNode(request, response);
+            case Operation.SYMLINK -> namespace.makeSymlink(request, response);
+            case Operation.LINK -> namespace.link(request, response);
+            case Operation.READLINK -> namespace.readSymlink(request, response);
+            case Operation.UNLINK -> namespace.delete(request, false);
+            case Operation.RMDIR -> namespace.delete(request, true);
+            case Operation.RENAME -> namespace.rename(request, 0, 8);
+            case Operation.RENAME2 -> namespace.rename(request, request.intAt(8), 16);
             case Operation.CREATE -> files.create(request, response);
             case Operation.OPEN -> files.open(request, response);
             case Operation.READ -> files.read(request, response);

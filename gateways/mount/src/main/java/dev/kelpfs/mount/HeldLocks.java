@@ -61,7 +61,7 @@ final class HeldLocks {
 
     /** Removes a range from its owner's locks. Both ends are inclusive and unsigned. */
     private static void subtract(List<PosixLockRange> locks, PosixLockRange range) {
-        List<PosixLockRange> rest = new ArrayList<>();
+        List<PosixLockRange> remainders = new ArrayList<>();
         locks.removeIf(lock -> {
             boolean isUnaffected = lock.getOwner() != range.getOwner()
                     || lock.getIsFlock() != range.getIsFlock()
@@ -69,12 +69,12 @@ final class HeldLocks {
                     || Long.compareUnsigned(range.getStart(), lock.getEnd()) > 0;
             if (isUnaffected) return false;
             if (Long.compareUnsigned(lock.getStart(), range.getStart()) < 0) {
-                rest.add(lock.toBuilder().setEnd(range.getStart() - 1).build());
+                remainders.add(lock.toBuilder().setEnd(range.getStart() - 1).build());
             }
             if (Long.compareUnsigned(lock.getEnd(), range.getEnd()) > 0)
-                rest.add(lock.toBuilder().setStart(range.getEnd() + 1).build());
+                remainders.add(lock.toBuilder().setStart(range.getEnd() + 1).build());
             return true;
         });
-        locks.addAll(rest);
+        locks.addAll(remainders);
     }
 }

@@ -33,8 +33,8 @@ final class KernelReadAhead {
             try (DiskFile setting = disk.open(DEVICES.resolve(device).resolve("read_ahead_kb"), Disk.Open.READ_WRITE)) {
                 setting.write(ByteBuffer.wrap(READ_AHEAD_KB), 0);
             }
-        } catch (IOException | RuntimeException notAllowed) {
-            LOG.debug("cannot increase kernel read-ahead: {}", notAllowed.getMessage());
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("cannot increase kernel read-ahead: {}", e.getMessage());
         }
     }
 

@@ -64,13 +64,13 @@ public final class Mount implements AutoCloseable {
      */
     private boolean hasLeftovers = true;
 
-    private int second;
+    private int elapsedSeconds;
 
     private Mount(
             MountContext mount,
             KernelConnection kernel,
             OpenInodes files,
-            WriteSpool unstored,
+            WriteSpool spool,
             DirectoryTimes times,
             FileLockCalls locks,
             CacheInvalidator changes,
@@ -87,7 +87,7 @@ public final class Mount implements AutoCloseable {
                         Thread.ofVirtual().name("mount-times").factory(),
                         mount.ticker(),
                         FLUSH_INTERVAL,
-                        () -> flushPending(mount, unstored))
+                        () -> flushPending(mount, spool))
                 .startImmediately();
     }
 
@@ -112,7 +112,8 @@ public final class Mount implements AutoCloseable {
         Entry root = restart.isRestarted()
                 ? awaitDirectory(filer, options, clock, ticker)
                 : directory(filer, options, clock);
-        Path record = options.unstored().resolveSibling(options.unstored().getFileName() + ".nodes");
+        Path record =
+                options.spoolDirectory().resolveSibling(options.spoolDirectory().getFileName() + ".nodes");
         List<KnownNode> known = restart.hasConnection() ? NodeLog.read(disk, record) : List.of();
         // Seed node IDs from the clock so that they increase across restarts; no process allocates 2^22 IDs per second.
         InodeTable nodes = new InodeTable(
@@ -135,20 +136,20 @@ public final class Mount implements AutoCloseable {
                 // The kernel blocks an invalidation while a request on the same page is outstanding, so request threads
                 // must not wait for it.
                 node -> mounted.thenAcceptAsync(kernel -> kernel.invalidateContent(node.id()), threads));
-        WriteSpool unstored = new WriteSpool(disk, options.unstored());
-        unstored.load();
-        OpenInodes files = new OpenInodes(mount, unstored, options.writeBytes());
+        WriteSpool spool = new WriteSpool(disk, options.spoolDirectory());
+        spool.load();
+        OpenInodes files = new OpenInodes(mount, spool, options.writeBytes());
         DirectoryTimes times = new DirectoryTimes(mount);
-        NamespaceCalls names = new NamespaceCalls(mount, files, times, random);
+        NamespaceCalls namespace = new NamespaceCalls(mount, files, times, random);
         DirectoryCalls directories =
                 new DirectoryCalls(mount, files, times, path -> !options.showsSystem() && SYSTEM.contains(path));
         FileLockCalls locks = new FileLockCalls(mount, files, random.nextLong(1, Long.MAX_VALUE));
         FileSystemCalls calls = new FileSystemCalls(
                 nodes,
-                names,
+                namespace,
                 new AttributeCalls(mount, files, times),
                 directories,
-                new FileCalls(mount, files, names, locks),
+                new FileCalls(mount, files, namespace, locks),
                 locks,
                 mounted::join);
         MountPoint mountPoint = new MountPoint(
@@ -161,7 +162,7 @@ public final class Mount implements AutoCloseable {
         KernelReadAhead.increase(disk, options.directory());
         if (!restart.command().isEmpty()) kernel.startWatchdog(restart);
         return new Mount(
-                mount, kernel, files, unstored, times, locks, CacheInvalidator.start(mount, files, kernel), threads);
+                mount, kernel, files, spool, times, locks, CacheInvalidator.start(mount, files, kernel), threads);
     }
 
     /** Retries until the filer responds. Applications that use the mount block in the meantime. */
@@ -170,16 +171,13 @@ public final class Mount implements AutoCloseable {
         while (true) {
             try {
                 return directory(filer, options, clock);
-            } catch (FilerException unreachable) {
-                if (unreachable.reason() != FilerException.Reason.UNREACHABLE) throw unreachable;
-                LOG.warn(
-                        "{} will resume when the filer is reachable: {}",
-                        options.directory(),
-                        unreachable.getMessage());
+            } catch (FilerException e) {
+                if (e.reason() != FilerException.Reason.UNREACHABLE) throw e;
+                LOG.warn("{} will resume when the filer is reachable: {}", options.directory(), e.getMessage());
             }
             try {
                 ticker.sleep(FLUSH_INTERVAL);
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted while waiting for the filer");
             }
@@ -206,31 +204,29 @@ public final class Mount implements AutoCloseable {
                         new IOException(options.path() + " was deleted by another client right after it was created"));
     }
 
-    private void flushPending(MountContext mount, WriteSpool unstored) {
-        if (++second % LOCK_RENEWAL_SECONDS == 0) locks.keepAlive();
-        times.store();
+    private void flushPending(MountContext mount, WriteSpool spool) {
+        if (++elapsedSeconds % LOCK_RENEWAL_SECONDS == 0) locks.keepAlive();
+        times.flush();
         files.retryFailedCommits();
         record(mount);
-        if (hasLeftovers) hasLeftovers = !commitLeftovers(mount, unstored);
+        if (hasLeftovers) hasLeftovers = !commitLeftovers(mount, spool);
     }
 
     private void record(MountContext mount) {
         try {
             mount.log().add(mount.nodes().takeUnrecorded());
             files.record();
-        } catch (IOException | RuntimeException failed) {
-            LOG.warn(
-                    "cannot record open files; they will become stale if this process is killed: {}",
-                    failed.getMessage());
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot record open files; they will become stale if this process is killed: {}", e.getMessage());
         }
     }
 
     /** Commits the changes that a previous mount left behind, and returns whether none remain. */
-    private static boolean commitLeftovers(MountContext mount, WriteSpool unstored) {
+    private static boolean commitLeftovers(MountContext mount, WriteSpool spool) {
         try {
-            return unstored.storeAll(mount);
-        } catch (IOException failed) {
-            LOG.error("cannot read the uncommitted changes of a previous mount", failed);
+            return spool.commitAll(mount);
+        } catch (IOException e) {
+            LOG.error("cannot read the uncommitted changes of a previous mount", e);
             return false;
         }
     }
@@ -261,7 +257,7 @@ public final class Mount implements AutoCloseable {
     private void store() {
         await(() -> {
             files.commitAll();
-            times.store();
+            times.flush();
         });
     }
 
@@ -270,7 +266,7 @@ public final class Mount implements AutoCloseable {
         Thread worker = Thread.ofVirtual().start(work);
         try {
             worker.join();
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -31,4 +31,4 @@ public record MountOptions(
         int rootMode,
         boolean showsSystem,
         long validNanos,
-        Path unstored) {}
+        Path spoolDirectory) {}

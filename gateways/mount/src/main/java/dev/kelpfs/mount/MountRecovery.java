@@ -22,7 +22,7 @@ final class MountRecovery {
 
     private final MountContext mount;
     private final OpenInodes files;
-    private final Map<Long, KnownNode> waiting = new HashMap<>();
+    private final Map<Long, KnownNode> pending = new HashMap<>();
 
     private MountRecovery(MountContext mount, OpenInodes files) {
         this.mount = mount;
@@ -36,13 +36,13 @@ final class MountRecovery {
      */
     static void run(MountContext mount, OpenInodes files, List<KnownNode> known) {
         MountRecovery recovery = new MountRecovery(mount, files);
-        for (KnownNode node : known) recovery.waiting.put(node.id(), node);
+        for (KnownNode node : known) recovery.pending.put(node.id(), node);
         for (KnownNode node : known) recovery.adopt(node.id());
     }
 
     /** Restores a node, after first restoring its ancestors. */
     private void adopt(long id) {
-        KnownNode known = waiting.remove(id);
+        KnownNode known = pending.remove(id);
         if (known == null) return;
         adopt(known.parent());
         Optional<Inode> node = mount.nodes().adopt(known);
@@ -60,8 +60,8 @@ final class MountRecovery {
                     mount.attributes().of(entry.get()), mount.ticker().nanos());
             files.adopt(node, entry.get());
             return true;
-        } catch (IOException failed) {
-            LOG.warn("cannot restore an open file; it is now stale: {}", failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("cannot restore an open file; it is now stale: {}", e.getMessage());
             return false;
         }
     }

@@ -272,7 +272,7 @@ final class NamespaceCalls {
                     before.accessedNs(),
                     before.modifiedNs(),
                     now,
-                    before.isPlain()));
+                    before.hasNoXattrs()));
             mount.freshness().recordLocalChange(node);
         }
     }

@@ -13,13 +13,13 @@ record CurrentKeys(StoredIdentities identities) implements KeyHolders {
     public KeyHolder find(String accessKeyId, String sessionToken) {
         try {
             return identities.holderOf(accessKeyId, sessionToken);
-        } catch (IamException rejected) {
-            throw switch (rejected.code()) {
-                case "ExpiredToken" -> S3Error.EXPIRED_TOKEN.failure(rejected.reason());
-                case "InvalidToken" -> S3Error.INVALID_TOKEN.failure(rejected.reason());
+        } catch (IamException e) {
+            throw switch (e.code()) {
+                case "ExpiredToken" -> S3Error.EXPIRED_TOKEN.failure(e.reason());
+                case "InvalidToken" -> S3Error.INVALID_TOKEN.failure(e.reason());
                 default -> S3Error.INVALID_ACCESS_KEY_ID.failure().with("AWSAccessKeyId", accessKeyId);
             };
-        } catch (UncheckedIOException unreachable) {
+        } catch (UncheckedIOException e) {
             throw S3Error.SERVICE_UNAVAILABLE.failure(
                     "the filer that stores the access keys is unreachable; try again");
         }
@@ -29,7 +29,7 @@ record CurrentKeys(StoredIdentities identities) implements KeyHolders {
     public void recordUse(KeyHolder holder) {
         // Do not track session keys: every session has a new one.
         if (isKnown(holder.key().id(), ""))
-            identities.uses().recordUse(holder.key().id());
+            identities.keyUsage().recordUse(holder.key().id());
     }
 
     @Override

@@ -91,12 +91,12 @@ record IamCalls(IamApi api, TopicCalls topics, Authenticator authenticator, Auth
             Call call = new Call(service, action, new CallParameters(parameters), caller, key -> values(request, key));
             return response(
                     200, service == Service.SNS ? topics(call, exchange.id()) : api.respond(call, exchange.id()));
-        } catch (IamException rejected) {
-            return errorResponse(service, rejected, exchange);
-        } catch (S3Exception rejected) {
-            String code = rejected.error().code();
+        } catch (IamException e) {
+            return errorResponse(service, e, exchange);
+        } catch (S3Exception e) {
+            String code = e.error().code();
             String iamCode = code.equals("InvalidAccessKeyId") ? "InvalidClientTokenId" : code;
-            return errorResponse(service, new IamException(iamCode, rejected.status(), rejected.reason()), exchange);
+            return errorResponse(service, new IamException(iamCode, e.status(), e.reason()), exchange);
         }
     }
 

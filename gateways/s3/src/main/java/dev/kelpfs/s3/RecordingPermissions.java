@@ -45,8 +45,8 @@ final class RecordingPermissions implements Permissions {
     public void require(S3Operation operation, HttpHeaders headers, String bucket, String key) throws IOException {
         try {
             Permissions.super.require(operation, headers, bucket, key);
-        } catch (S3Exception denied) {
-            if (isAnonymous || denied.error() != S3Error.ACCESS_DENIED) throw denied;
+        } catch (S3Exception e) {
+            if (isAnonymous || e.error() != S3Error.ACCESS_DENIED) throw e;
             throw S3Error.ACCESS_DENIED.failure(
                     "User: " + caller.principal().arn() + " is not authorized to perform: " + missing);
         }

@@ -66,7 +66,7 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
     private ObjectAddress address(Request request) {
         try {
             return hosts.target(request);
-        } catch (S3Exception invalid) {
+        } catch (S3Exception e) {
             return new ObjectAddress("", "");
         }
     }

@@ -70,17 +70,17 @@ final class S3Gateway implements BlockingHandler {
             BucketHosts hosts,
             RequestLimits limits,
             UploadLimits uploads,
-            LongRequests longRequests,
+            LongRunningRequests longRequests,
             RequestIds ids,
             Monitor monitor,
-            MissingBuckets missing,
+            BucketAutoCreator autoCreator,
             ObjectTree objects,
             Optional<IamCalls> iam) {}
 
     /** Hook that can auto-create a missing bucket before an administrator's upload. */
     @FunctionalInterface
-    interface MissingBuckets {
-        void provide(String bucket, Identity owner) throws IOException;
+    interface BucketAutoCreator {
+        void createIfMissing(String bucket, Identity owner) throws IOException;
     }
 
     S3Gateway(
@@ -106,7 +106,7 @@ final class S3Gateway implements BlockingHandler {
     public Response handle(Request request) throws Exception {
         RequestContext exchange =
                 new RequestContext(request, services.ids.next().toString());
-        if (!LongRequests.mayRunLong(request)) return observe(request, exchange, EarlyResponse.NEVER);
+        if (!LongRunningRequests.mayRunLong(request)) return observe(request, exchange, EarlyResponse.NEVER);
         EarlyResponse early = EarlyResponse.possible();
         early.describe(head -> head.header(REQUEST_ID, exchange.id()));
         return services.longRequests.run(request, early, () -> observe(request, exchange, early));
@@ -120,8 +120,8 @@ final class S3Gateway implements BlockingHandler {
                             () -> BucketCacheTree.during(() -> handle(request, exchange, early)),
                             S3Errors::outcome)
                     .header(REQUEST_ID, exchange.id());
-        } catch (S3Exception rejected) {
-            throw rejected.withHeader(REQUEST_ID.toString(), exchange.id());
+        } catch (S3Exception e) {
+            throw e.withHeader(REQUEST_ID.toString(), exchange.id());
         }
     }
 
@@ -135,9 +135,9 @@ final class S3Gateway implements BlockingHandler {
             Response response = respond(request, address, exchange, early);
             corsHeaders.forEach(response::header);
             return response;
-        } catch (S3Exception rejected) {
-            corsHeaders.forEach(rejected::withHeader);
-            throw rejected.status() == 403 ? withRegion(rejected, address.bucket()) : rejected;
+        } catch (S3Exception e) {
+            corsHeaders.forEach(e::withHeader);
+            throw e.status() == 403 ? withRegion(e, address.bucket()) : e;
         }
     }
 
@@ -182,7 +182,7 @@ final class S3Gateway implements BlockingHandler {
         boolean mayCreateBucket = UPLOAD_OPERATIONS.contains(operation)
                 && caller.isAdministrator()
                 && permissions.allow(S3Operation.CREATE_BUCKET, address.bucket(), "");
-        if (mayCreateBucket) services.missing.provide(address.bucket(), caller);
+        if (mayCreateBucket) services.autoCreator.createIfMissing(address.bucket(), caller);
         if (operation == S3Operation.DELETE_OBJECTS) permissions = auditDeletions(permissions, exchange);
         // Batch deletes check permissions per key, and POST uploads check those of the form's signer.
         if (operation != S3Operation.DELETE_OBJECTS && operation != S3Operation.POST_OBJECT) {

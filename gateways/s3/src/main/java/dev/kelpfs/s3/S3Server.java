@@ -149,9 +149,9 @@ public final class S3Server implements AutoCloseable {
      */
     public static S3Server start(S3Config config, List<ServerAddress> filers, ServerEnvironment environment)
             throws IOException {
-        ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
+        ClusterKey clusterKey = new ClusterKey(config.server().security().clusterKey(), environment.clock());
         ClientTls tls =
-                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
+                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), clusterKey);
         FilerClientOptions options = FilerClientOptions.of(filers).withTls(tls).forServer();
         // Set later to break a cycle: the token key comes from the server, which needs the file tree first.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
@@ -167,13 +167,15 @@ public final class S3Server implements AutoCloseable {
             return new S3Server(
                     Server.start("S3 gateway", config.server(), environment, server -> {
                         keys.set(Optional.of(server.access().volumeReads()));
-                        server.onReload(() -> calls.replaceBy(server.access().calls()));
-                        server.addPart(remote);
+                        server.onReload(
+                                () -> clusterKey.rotateTo(server.access().clusterKey()));
+                        server.addComponent(remote);
                         BucketSizes.register(
                                 environment.metrics(), server.channels(), remote.masters(), environment.ticker());
-                        KelpClient probeClient = server.addPart(KelpClient.connect(ClientOptions.of(remote.masters())
-                                .withSingleAttempt()
-                                .withTls(tls)));
+                        KelpClient probeClient =
+                                server.addComponent(KelpClient.connect(ClientOptions.of(remote.masters())
+                                        .withSingleAttempt()
+                                        .withTls(tls)));
                         wire(
                                 server,
                                 config,
@@ -183,13 +185,13 @@ public final class S3Server implements AutoCloseable {
                                 new ClusterReadiness(probeClient, server.channels(), environment.ticker()));
                         ClientOptions masters =
                                 ClientOptions.of(remote.masters()).withTls(tls);
-                        server.addPart(ClusterVolumeMap.follow(
+                        server.addComponent(ClusterVolumeMap.follow(
                                 masters, "s3", server.address().withBothPorts(), server.channels()));
                     }),
                     identities);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             remote.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -222,7 +224,7 @@ public final class S3Server implements AutoCloseable {
                 new SignedTargets(config.options().signedHost(), config.hosts(), name -> isBucket(tree, name)));
         Optional<KeyManagement> keys = config.encryption()
                 .service()
-                .map(service -> server.addPart(
+                .map(service -> server.addComponent(
                         KeyManagement.start(service, server.environment().ticker())));
         Encryption encryption = new Encryption(
                 files,
@@ -236,12 +238,12 @@ public final class S3Server implements AutoCloseable {
         Topics topics = new Topics(files, identities, server.environment().clock());
         RequestLimits limits = RequestLimits.open(files);
         Optional<AuditLog> audit = config.audit()
-                .map(auditSettings -> server.addPart(AuditTargets.start(
+                .map(auditSettings -> server.addComponent(AuditTargets.start(
                         auditSettings,
                         server.environment().disk(),
                         server.environment().clock(),
                         config.server().ip())));
-        AccessLogs accessLogs = server.addPart(AccessLogs.start(
+        AccessLogs accessLogs = server.addComponent(AccessLogs.start(
                 tree,
                 new UploadAttributes(
                         tree, new AclRequests(identities), server.environment().clock()),
@@ -255,10 +257,10 @@ public final class S3Server implements AutoCloseable {
                 audit,
                 List.of(
                         accessLogs,
-                        server.addPart(RejectedRequests.start(
+                        server.addComponent(RejectedRequests.start(
                                 files, server.environment().clock()))));
         CorsHandlers cors = new CorsHandlers(settings, config.options().allowedOrigins());
-        server.addPart(LifecycleRun.start(
+        server.addComponent(LifecycleRun.start(
                 tree,
                 server.environment().clock(),
                 server.environment().ticker(),
@@ -269,7 +271,7 @@ public final class S3Server implements AutoCloseable {
                 new EnumMap<>(objectHandlers(tree, identities, buckets, access, encryption, server.environment()));
         handlers.putAll(settingHandlers(tree, settings, cors, identities, topics, config.events()));
         handlers.putAll(versionHandlers(tree, settings, server.environment()));
-        handlers.putAll(unchangedSettings(new FixedSettings(settings)));
+        handlers.putAll(fixedSettingHandlers(new FixedSettings(settings)));
         handlers.putAll(new EncryptionHandlers(settings, encryption).all());
         NotificationStreams streams =
                 new NotificationStreams(settings, files, server.environment().ticker());
@@ -278,7 +280,7 @@ public final class S3Server implements AutoCloseable {
                 config.hosts(),
                 limits,
                 new UploadLimits(config.options().transfers()),
-                new LongRequests(
+                new LongRunningRequests(
                         config.options().transfers().keepAliveInterval(),
                         new S3Errors(server.requestIds(), config.hosts())),
                 server.requestIds(),
@@ -286,12 +288,12 @@ public final class S3Server implements AutoCloseable {
                 config.options().createsBuckets() ? buckets::createIfMissing : (bucket, owner) -> {},
                 tree,
                 iamCalls(config, files, identities, authenticator, access, topics, server.environment()));
-        server.addPart(identities
-                .uses()
+        server.addComponent(identities
+                .keyUsage()
                 .startFlushing(server.address().http(), server.environment().ticker()));
         S3Gateway gateway = new S3Gateway(identities, services, authenticator, access, cors, handlers);
-        Optional<SmallRequests.Memory> memory = localFiles.flatMap(
-                local -> local.local().map(volumes -> new SmallRequests.Memory(local, volumes, config.hosts(), tree)));
+        Optional<SmallRequests.InProcessStorage> memory = localFiles.flatMap(local ->
+                local.local().map(volumes -> new SmallRequests.InProcessStorage(local, volumes, config.hosts(), tree)));
         BlockingHandler all = new MinioPaths(tree, config.hosts(), request -> ready(files, readiness), gateway);
         Routes.Builder routes = Routes.builder()
                 .fallback(new SmallRequests(all, limits, config.options().proxies(), memory));
@@ -300,9 +302,9 @@ public final class S3Server implements AutoCloseable {
         for (String bucket : config.buckets()) buckets.createIfMissing(bucket);
         listen(server, config, new RequestObserver(server.requestIds(), limits, accessLogs), routes.build());
         // Added last so that the notification streams close before the listeners, which wait for open responses.
-        server.addPart(streams);
+        server.addComponent(streams);
         // Must follow listen(), which determines the server's address.
-        server.addPart(Deliveries.start(
+        server.addComponent(Deliveries.start(
                 files,
                 config.events(),
                 server.address().http(),
@@ -316,7 +318,7 @@ public final class S3Server implements AutoCloseable {
         try {
             files.find(files.buckets());
             return Response.of(200);
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             throw new HttpException(503, "the filer is not responding");
         }
     }
@@ -324,8 +326,8 @@ public final class S3Server implements AutoCloseable {
     private static boolean isBucket(ObjectTree tree, String name) {
         try {
             return tree.findBucket(name).isPresent();
-        } catch (IOException unreachable) {
-            throw new UncheckedIOException(unreachable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -371,7 +373,7 @@ public final class S3Server implements AutoCloseable {
         if (https.isEmpty()) {
             server.http(routes, common);
         } else {
-            Optional<Tls> tls = server.addPart(CertificateRefresh.start(
+            Optional<Tls> tls = server.addComponent(CertificateRefresh.start(
                             https.get().settings(), "s3", server.environment().ticker()))
                     .server();
             UnaryOperator<HttpServerOptions> secure =
@@ -444,7 +446,7 @@ public final class S3Server implements AutoCloseable {
                 entry(S3Operation.DELETE_OBJECTS, new BatchDeletion(tree, deletion)::handle));
     }
 
-    private static Map<S3Operation, S3Handler> unchangedSettings(FixedSettings settings) {
+    private static Map<S3Operation, S3Handler> fixedSettingHandlers(FixedSettings settings) {
         return Map.ofEntries(
                 entry(S3Operation.GET_BUCKET_ACCELERATE, settings.empty("AccelerateConfiguration")),
                 entry(S3Operation.GET_BUCKET_WEBSITE, settings.missing(S3Error.NO_SUCH_WEBSITE_CONFIGURATION)),
@@ -550,8 +552,8 @@ public final class S3Server implements AutoCloseable {
      * Passes the key created on first startup to the callback, unless other identities exist. Calls it again if another
      * gateway's initial key supersedes this one.
      */
-    public void announceFirstKey(Consumer<AccessKey> to) {
-        identities.announceFirstKey(to);
+    public void announceFirstKey(Consumer<AccessKey> listener) {
+        identities.announceFirstKey(listener);
     }
 
     @Override

@@ -29,13 +29,14 @@ import java.util.Optional;
  * all other requests to a blocking thread. Small request bodies are buffered before offloading, which is cheaper than
  * having a thread wait for them.
  */
-record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxies proxies, Optional<Memory> memory)
+record SmallRequests(
+        BlockingHandler gateway, RequestLimits limits, TrustedProxies proxies, Optional<InProcessStorage> memory)
         implements EventLoopHandler {
     private static final int MAX_BUFFERED_BYTES = 64 << 10;
     private static final int OK = 200;
 
     /** The in-process filer and volume server that make event-loop reads possible. */
-    record Memory(LocalFiles files, LocalVolumes volumes, BucketHosts hosts, ObjectTree objects) {
+    record InProcessStorage(LocalFiles files, LocalVolumes volumes, BucketHosts hosts, ObjectTree objects) {
         /** Returns the in-memory read context, or empty if the object's entry is not in memory. */
         Optional<MemoryReads> reads(Request request) throws IOException {
             try {
@@ -46,7 +47,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
                 if (!isValid) return Optional.empty();
                 EntryPath path = objects.path(address);
                 return files.findNow(path).map(entry -> new MemoryReads(path, entry));
-            } catch (S3Exception | EntryPathException invalid) {
+            } catch (S3Exception | EntryPathException e) {
                 // Let the gateway reject it, so that it is counted and logged like any other request.
                 return Optional.empty();
             }
@@ -76,10 +77,10 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
             try {
                 exchange.respond(new MemoryReads().during(() -> gateway.handle(exchange.request())));
                 return;
-            } catch (WouldBlockException wouldBlock) {
+            } catch (WouldBlockException e) {
                 // Retry on a thread that may block.
-            } catch (Exception rejected) {
-                exchange.fail(rejected);
+            } catch (Exception e) {
+                exchange.fail(e);
                 return;
             }
         }
@@ -100,7 +101,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
         Response response;
         try {
             response = reads.during(() -> gateway.handle(exchange.request()));
-        } catch (WouldBlockException wouldBlock) {
+        } catch (WouldBlockException e) {
             limits.leave(exchange.request());
             return false;
         }
@@ -110,7 +111,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
             volumes.read(
                     exchange,
                     file.get().id(),
-                    data -> with(response, data, file.get().bytes()),
+                    data -> withBody(response, data, file.get().bytes()),
                     _ -> response);
         return true;
     }
@@ -119,7 +120,7 @@ record SmallRequests(BlockingHandler gateway, RequestLimits limits, TrustedProxi
      * Attaches the data to the response. Returns empty if the data's length differs from the object's size, in which
      * case the regular read path is used.
      */
-    private static Optional<Response> with(Response response, ByteBuf data, long bytes) {
+    private static Optional<Response> withBody(Response response, ByteBuf data, long bytes) {
         if (data.readableBytes() == bytes) return Optional.of(response.body(data));
         data.release();
         return Optional.empty();

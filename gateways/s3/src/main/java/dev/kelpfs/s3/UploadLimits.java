@@ -31,8 +31,8 @@ final class UploadLimits {
         long bytes = InFlightLimiter.bytesOf(request);
         try {
             uploads.acquire(bytes, request::isAbandoned);
-        } catch (HttpException full) {
-            throw S3Error.SLOW_DOWN.failure(full.reason());
+        } catch (HttpException e) {
+            throw S3Error.SLOW_DOWN.failure(e.reason());
         }
         try {
             return handling.call();

@@ -115,8 +115,8 @@ class AccessIT {
         try {
             action.run();
             return 200;
-        } catch (S3Exception denied) {
-            return denied.statusCode();
+        } catch (S3Exception e) {
+            return e.statusCode();
         }
     }
 

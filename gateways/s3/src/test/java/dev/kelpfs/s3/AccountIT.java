@@ -138,8 +138,8 @@ class AccountIT {
         try {
             action.run();
             return "OK";
-        } catch (AwsServiceException rejected) {
-            return rejected.awsErrorDetails().errorCode();
+        } catch (AwsServiceException e) {
+            return e.awsErrorDetails().errorCode();
         }
     }
 
@@ -351,7 +351,7 @@ class AccountIT {
         account.requireWithinQuota("user", IamAccount.MAX_RECORDS - 1);
         assertThatThrownBy(() -> account.requireWithinQuota("user", IamAccount.MAX_RECORDS))
                 .hasMessageContaining("at most 5000 user records");
-        IamAccount.COMMON.requireWithinQuota("user", IamAccount.MAX_RECORDS);
+        IamAccount.DEFAULT.requireWithinQuota("user", IamAccount.MAX_RECORDS);
         IamFiles files = new IamFiles(cluster.files(), InstantSource.system(), account);
         assertThatThrownBy(() -> files.change(transaction -> {
                     InlinePolicies.OF_USERS.put(

@@ -100,8 +100,8 @@ class EncryptionIT {
     private static byte[] md5Of(byte[] bytes) {
         try {
             return MessageDigest.getInstance("MD5").digest(bytes);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException(missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -390,8 +390,8 @@ class EncryptionIT {
         try {
             action.run();
             return 200;
-        } catch (S3Exception rejected) {
-            return rejected.statusCode();
+        } catch (S3Exception e) {
+            return e.statusCode();
         }
     }
 
@@ -399,8 +399,8 @@ class EncryptionIT {
         try {
             action.run();
             return "";
-        } catch (S3Exception rejected) {
-            return rejected.awsErrorDetails().errorCode();
+        } catch (S3Exception e) {
+            return e.awsErrorDetails().errorCode();
         }
     }
 }

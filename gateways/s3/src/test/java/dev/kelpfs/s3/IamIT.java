@@ -142,8 +142,8 @@ class IamIT {
         try {
             action.run();
             return "OK";
-        } catch (AwsServiceException rejected) {
-            return rejected.awsErrorDetails().errorCode();
+        } catch (AwsServiceException e) {
+            return e.awsErrorDetails().errorCode();
         }
     }
 
@@ -532,8 +532,8 @@ class IamIT {
                             .build());
             try {
                 token.sign(new RSASSASigner(key));
-            } catch (JOSEException impossible) {
-                throw new IllegalStateException(impossible);
+            } catch (JOSEException e) {
+                throw new IllegalStateException(e);
             }
             return token.serialize();
         }

@@ -15,7 +15,7 @@ import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForwardingFileTree;
 import dev.kelpfs.s3.encryption.KeySource;
-import dev.kelpfs.s3.encryption.Rewrapping;
+import dev.kelpfs.s3.encryption.RewrapJob;
 import dev.kelpfs.s3.kms.KeyManagement;
 import dev.kelpfs.s3.kms.KmsSettings;
 import dev.kelpfs.testkit.Await;
@@ -364,7 +364,7 @@ class KmsEncryptionIT {
         List<String> problems = new ArrayList<>();
         try (KeyManagement keys = KeyManagement.start(settings(), Ticker.system())) {
             for (int changed = 1; changed >= 0; changed--) {
-                Rewrapping run = new Rewrapping(
+                RewrapJob run = new RewrapJob(
                         new BusyFiles(cluster.files()), keys, (path, problem) -> problems.add(path + problem));
                 run.run(EntryPath.parse("/buckets/old"));
                 assertThat(List.of(run.objects(), run.changed(), run.failed())).containsExactly(2L, (long) changed, 0L);

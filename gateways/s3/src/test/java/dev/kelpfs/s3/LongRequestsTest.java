@@ -44,7 +44,8 @@ class LongRequestsTest {
      * space.
      */
     private String respond(Callable<Response> operation) throws Exception {
-        LongRequests requests = new LongRequests(Duration.ofMillis(1), new S3Errors(IDS, BucketHosts.NONE));
+        LongRunningRequests requests =
+                new LongRunningRequests(Duration.ofMillis(1), new S3Errors(IDS, BucketHosts.NONE));
         Routes routes = Routes.builder()
                 .fallback(EventLoopHandler.blocking(request -> {
                     EarlyResponse early = EarlyResponse.possible();

@@ -9,7 +9,7 @@ import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.s3.encryption.KeySource;
-import dev.kelpfs.s3.encryption.Rewrapping;
+import dev.kelpfs.s3.encryption.RewrapJob;
 import dev.kelpfs.s3.kms.KeyManagement;
 import dev.kelpfs.s3.kms.KmsSettings;
 import dev.kelpfs.testkit.TestDirectories;
@@ -138,7 +138,7 @@ class OpenBaoIT {
                 assertThat(get(reader, "new")).isEqualTo("new");
 
                 try (KeyManagement service = KeyManagement.start(settings, Ticker.system())) {
-                    Rewrapping run = new Rewrapping(cluster.files(), service, (path, problem) -> {});
+                    RewrapJob run = new RewrapJob(cluster.files(), service, (path, problem) -> {});
                     run.run(EntryPath.parse("/buckets/bills"));
                     assertThat(run.changed()).isEqualTo(1);
                 }

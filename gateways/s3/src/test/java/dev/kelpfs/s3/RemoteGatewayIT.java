@@ -125,8 +125,8 @@ class RemoteGatewayIT {
         try {
             action.run();
             return 200;
-        } catch (S3Exception rejected) {
-            return rejected.statusCode();
+        } catch (S3Exception e) {
+            return e.statusCode();
         }
     }
 
@@ -649,7 +649,7 @@ class RemoteGatewayIT {
             try {
                 response.body().map(String::strip).forEach(lines::add);
                 lines.add("END");
-            } catch (UncheckedIOException cut) {
+            } catch (UncheckedIOException e) {
                 lines.add("cut");
             }
         });

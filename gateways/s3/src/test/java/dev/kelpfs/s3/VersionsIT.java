@@ -121,11 +121,11 @@ class VersionsIT {
         try {
             request.run();
             return "";
-        } catch (S3Exception rejected) {
+        } catch (S3Exception e) {
             // HEAD responses have no body, and therefore no error code.
-            return rejected.awsErrorDetails().errorCode() == null
-                    ? "" + rejected.statusCode()
-                    : rejected.awsErrorDetails().errorCode();
+            return e.awsErrorDetails().errorCode() == null
+                    ? "" + e.statusCode()
+                    : e.awsErrorDetails().errorCode();
         }
     }
 

@@ -36,8 +36,8 @@ record Authentication(SftpUsers users, List<PublicKey> authorities) {
             try {
                 AuthorizedKeyEntry entry = AuthorizedKeyEntry.parseAuthorizedKeyEntry(line);
                 if (entry != null) keys.add(entry.resolvePublicKey(null, PublicKeyEntryResolver.FAILING));
-            } catch (GeneralSecurityException | IllegalArgumentException invalid) {
-                throw new IOException("certificate authority is not a valid public key: " + line, invalid);
+            } catch (GeneralSecurityException | IllegalArgumentException e) {
+                throw new IOException("certificate authority is not a valid public key: " + line, e);
             }
         }
         return new Authentication(users, List.copyOf(keys));

@@ -76,9 +76,9 @@ public final class SftpServer {
      */
     public static Server start(SftpConfig config, List<ServerAddress> filers, ServerEnvironment environment)
             throws IOException {
-        ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
+        ClusterKey clusterKey = new ClusterKey(config.server().security().clusterKey(), environment.clock());
         ClientTls tls =
-                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
+                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), clusterKey);
         // Set later to break a cycle: the token key comes from the server, which needs the file tree first.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
@@ -87,9 +87,9 @@ public final class SftpServer {
                         .map(key -> key.sign(id.toString()))
                         .orElse(""));
         return Server.start(KIND, config.server(), environment, server -> {
-            server.addPart(remote);
+            server.addComponent(remote);
             keys.set(Optional.of(server.access().volumeReads()));
-            server.onReload(() -> calls.replaceBy(server.access().calls()));
+            server.onReload(() -> clusterKey.rotateTo(server.access().clusterKey()));
             wire(server, config, remote);
         });
     }
@@ -105,7 +105,7 @@ public final class SftpServer {
         SshServer ssh = SshServer.setUpDefaultServer();
         // Added before the SSH server so that it closes after the sessions and waits for interrupted uploads to be
         // saved.
-        ExecutorService leftovers = server.addPart(Executors.newThreadPerTaskExecutor(
+        ExecutorService cleanupExecutor = server.addComponent(Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("kelp-sftp-leftover-", 0).factory()));
         ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKeys(config, files, environment)));
         ssh.addSessionListener(new SessionLimiter());
@@ -125,10 +125,10 @@ public final class SftpServer {
 
             @Override
             public FileSystem createFileSystem(SessionContext session) throws IOException {
-                SessionFiles own = new SessionFiles(
+                SessionFiles sessionFiles = new SessionFiles(
                         files, environment.clock(), environment.random(), Authentication.userOf(session));
-                own.ensureHome();
-                return new TreeFileSystem(own, leftovers);
+                sessionFiles.ensureHome();
+                return new TreeFileSystem(sessionFiles, cleanupExecutor);
             }
         });
         listen(server, config, ssh);
@@ -167,7 +167,7 @@ public final class SftpServer {
                 .map(address -> address.getAddress().getHostAddress())
                 .collect(Collectors.joining(",")));
         ssh.setPort(config.server().listeners().httpPort());
-        server.addPart(() -> ssh.stop(true));
+        server.addComponent(() -> ssh.stop(true));
         ssh.start();
         server.withoutGrpc();
         server.opened(PROTOCOL, ssh.getPort());

@@ -51,14 +51,14 @@ final class DavHandler implements BlockingHandler {
         if (login.rejection().isPresent()) return login.rejection().get();
         try {
             return method.handle(call(request, login.caller().orElseThrow()));
-        } catch (FilerException failed) {
-            throw toHttpException(failed);
-        } catch (KelpException failed) {
-            throw storageError(failed);
-        } catch (UncheckedIOException failed) {
+        } catch (FilerException e) {
+            throw toHttpException(e);
+        } catch (KelpException e) {
+            throw storageError(e);
+        } catch (UncheckedIOException e) {
             // The caller's permissions could not be read.
-            if (failed.getCause() instanceof FilerException filerFailure) throw toHttpException(filerFailure);
-            throw failed.getCause();
+            if (e.getCause() instanceof FilerException filerFailure) throw toHttpException(filerFailure);
+            throw e.getCause();
         }
     }
 

@@ -68,19 +68,19 @@ record Logins(StoredIdentities identities, boolean isEncrypted, boolean acceptsP
         try {
             login = new String(
                     Base64.getDecoder().decode(header.substring(SCHEME.length()).strip()), UTF_8);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
         int colon = login.indexOf(':');
         if (colon < 0) return Optional.empty();
         byte[] password = login.substring(colon + 1).getBytes(UTF_8);
         return known.holderOf(login.substring(0, colon))
-                .filter(holder -> isSecret(holder.key(), password))
+                .filter(holder -> matchesSecret(holder.key(), password))
                 .map(Identities.KeyHolder::identity);
     }
 
     /** Returns whether the password matches the key's secret, using a constant-time comparison. */
-    private static boolean isSecret(AccessKey key, byte[] password) {
+    private static boolean matchesSecret(AccessKey key, byte[] password) {
         return MessageDigest.isEqual(key.secret().getBytes(UTF_8), password);
     }
 

@@ -81,12 +81,12 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
      */
     Entry store(EntryPath path, InputStream content, long bytes, String type, Replacement replacement)
             throws IOException {
-        WriteSpec terms = WriteSpec.of(type, bytes).placed(storage.place()).withChunksOf(storage.chunkBytes());
+        WriteSpec spec = WriteSpec.of(type, bytes).placed(storage.place()).withChunksOf(storage.chunkBytes());
         return tree.files()
                 .write(
                         path,
                         content,
-                        terms,
+                        spec,
                         written -> written,
                         written -> tree.files().change(List.of(path), changes -> {
                             Optional<Entry> current = changes.find(path);
@@ -98,9 +98,9 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
                                     .clearRemoteEntry()
                                     .addAllChunks(written.chunks());
                             complete(entry.getAttributesBuilder(), current, written);
-                            Entry whole = entry.build();
-                            changes.put(path, whole);
-                            return whole;
+                            Entry committed = entry.build();
+                            changes.put(path, committed);
+                            return committed;
                         }));
     }
 
@@ -133,7 +133,7 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         Optional<String> text = request.header("x-oc-mtime");
         try {
             return text.map(seconds -> (long) Double.parseDouble(seconds));
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             throw new HttpException(400, "X-OC-Mtime header must be seconds since the epoch, got " + text.orElse(""));
         }
     }

@@ -79,8 +79,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
                         tree.files().rename(to, to.parent().child(to.name() + old.name()));
                     tree.files().rename(old, to);
                 }
-            } catch (IOException | RuntimeException cleanupFailure) {
-                failed.addSuppressed(cleanupFailure);
+            } catch (IOException | RuntimeException e) {
+                failed.addSuppressed(e);
             }
             throw failed;
         }
@@ -160,9 +160,9 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         tree.files().rename(to, old);
         try {
             tree.files().rename(from, to);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             if (tree.files().find(to).isEmpty()) tree.files().rename(old, to);
-            throw failed;
+            throw e;
         }
         delete(old);
     }

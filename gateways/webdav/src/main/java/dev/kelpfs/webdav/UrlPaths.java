@@ -42,7 +42,7 @@ record UrlPaths(EntryPath root) {
     Optional<EntryPath> find(Request request, String url) {
         try {
             return Optional.of(entry(decoded(localPath(request, url))));
-        } catch (HttpException elsewhere) {
+        } catch (HttpException e) {
             return Optional.empty();
         }
     }
@@ -76,8 +76,8 @@ record UrlPaths(EntryPath root) {
         try {
             EntryPath relative = EntryPath.parse(path);
             return root.isRoot() ? relative : relative.isRoot() ? root : EntryPath.parse(root.toString() + relative);
-        } catch (EntryPathException invalid) {
-            throw new HttpException(400, String.valueOf(invalid.getMessage()));
+        } catch (EntryPathException e) {
+            throw new HttpException(400, String.valueOf(e.getMessage()));
         }
     }
 

@@ -73,13 +73,13 @@ public final class WebDavServer {
                     StoredIdentities.open(remote, config.identities(), environment.clock(), environment.random());
             return Server.start(KIND, config.server(), environment, server -> {
                 keys.set(Optional.of(server.access().volumeReads()));
-                server.onReload(() -> calls.replaceBy(server.access().calls()));
-                server.addPart(remote);
+                server.onReload(() -> calls.rotateTo(server.access().clusterKey()));
+                server.addComponent(remote);
                 wire(server, config, remote, identities);
             });
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             remote.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -116,7 +116,7 @@ public final class WebDavServer {
                         Map.entry("UNLOCK", locks::unlock)));
         Optional<Tls> tls = config.https().isEmpty()
                 ? Optional.empty()
-                : server.addPart(CertificateRefresh.start(
+                : server.addComponent(CertificateRefresh.start(
                                 config.https().get(),
                                 "webdav",
                                 server.environment().ticker()))

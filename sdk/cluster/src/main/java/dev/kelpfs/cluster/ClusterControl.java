@@ -59,8 +59,8 @@ public final class ClusterControl implements Function<List<String>, Map<String, 
                     throw new IllegalArgumentException(
                             "expected start, stop, volumes or master, got " + request.getFirst());
             };
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 

@@ -55,9 +55,8 @@ final class ChildProcess implements Function<List<String>, Map<String, String>> 
                             ChildProcess.class.getName())
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start());
-        } catch (IOException | URISyntaxException failed) {
-            throw new IllegalStateException(
-                    "failed to start the Kelp servers with " + java + ": " + failed.getMessage(), failed);
+        } catch (IOException | URISyntaxException e) {
+            throw new IllegalStateException("failed to start the Kelp servers with " + java + ": " + e.getMessage(), e);
         }
     }
 
@@ -91,8 +90,8 @@ final class ChildProcess implements Function<List<String>, Map<String, String>> 
             requests.write(encode(request) + "\n");
             requests.flush();
             line = replies.readLine();
-        } catch (IOException ended) {
-            throw new IllegalStateException("the Kelp server process has exited: " + ended.getMessage(), ended);
+        } catch (IOException e) {
+            throw new IllegalStateException("the Kelp server process has exited: " + e.getMessage(), e);
         }
         if (line == null) throw new IllegalStateException("the Kelp server process has exited; see the errors above");
         List<String> words = decode(line);

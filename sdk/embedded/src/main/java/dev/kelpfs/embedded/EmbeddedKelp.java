@@ -123,7 +123,7 @@ public final class EmbeddedKelp implements AutoCloseable {
         if (!shutdown()) return;
         try {
             Runtime.getRuntime().removeShutdownHook(shutdownHook);
-        } catch (IllegalStateException exiting) {
+        } catch (IllegalStateException e) {
             // The JVM is exiting; the hook will be a no-op.
         }
     }

@@ -102,9 +102,8 @@ public final class Faults {
         if (known != null) return known;
         try {
             known = FaultyNetwork.to(kelp.endpoint());
-        } catch (IOException noPort) {
-            throw new UncheckedIOException(
-                    "failed to bind a port for the fault injection proxy: " + noPort.getMessage(), noPort);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to bind a port for the fault injection proxy: " + e.getMessage(), e);
         }
         network = known;
         return known;

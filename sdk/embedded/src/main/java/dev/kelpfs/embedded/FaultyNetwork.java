@@ -71,7 +71,7 @@ final class FaultyNetwork implements AutoCloseable {
         while (!listening.isClosed()) {
             try {
                 connect(listening.accept());
-            } catch (IOException closedOrRefused) {
+            } catch (IOException e) {
                 // The client was disconnected, or the proxy is closing.
             }
         }
@@ -87,9 +87,9 @@ final class FaultyNetwork implements AutoCloseable {
         open.add(target);
         try {
             target.connect(server);
-        } catch (IOException refused) {
+        } catch (IOException e) {
             close(client, target);
-            throw refused;
+            throw e;
         }
         start(() -> forward(client, target, false));
         start(() -> forward(target, client, true));
@@ -110,9 +110,9 @@ final class FaultyNetwork implements AutoCloseable {
                 if (left != NEVER) breakAfter.compareAndSet(left, left - read);
                 out.write(buffer, 0, read);
             }
-        } catch (IOException hungUp) {
+        } catch (IOException e) {
             // Closing the sockets notifies the other side.
-        } catch (InterruptedException never) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             close(from, to);

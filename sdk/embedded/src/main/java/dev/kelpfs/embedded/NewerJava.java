@@ -69,7 +69,7 @@ final class NewerJava {
                 homes.add(child);
                 homes.add(child.resolve("Contents/Home"));
             }
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             // Try the other locations.
         }
         return homes;
@@ -85,7 +85,7 @@ final class NewerJava {
             return Optional.ofNullable(properties.getProperty("JAVA_VERSION"))
                     .map(text -> Runtime.Version.parse(text.replace("\"", "")).feature())
                     .orElse(0);
-        } catch (IOException | IllegalArgumentException unreadable) {
+        } catch (IOException | IllegalArgumentException e) {
             return 0;
         }
     }

@@ -48,8 +48,8 @@ final class ServerClasses extends ClassLoader {
         try {
             Object control = classes.loadClass(CONTROL).getConstructor().newInstance();
             return request -> invoke((Function<List<String>, Map<String, String>>) control, request, classes);
-        } catch (ReflectiveOperationException corrupt) {
-            throw new IllegalStateException("the kelp-embedded jar is corrupt: " + corrupt, corrupt);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("the kelp-embedded jar is corrupt: " + e, e);
         } finally {
             current.setContextClassLoader(before);
         }
@@ -80,9 +80,9 @@ final class ServerClasses extends ClassLoader {
             return new ServerClasses(
                     connection.getJarFile(),
                     text.substring(0, text.length() - path(CONTROL).length()));
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw new UncheckedIOException(
-                    "failed to read the Kelp server classes from " + found + ": " + failed.getMessage(), failed);
+                    "failed to read the Kelp server classes from " + found + ": " + e.getMessage(), e);
         }
     }
 
@@ -97,8 +97,8 @@ final class ServerClasses extends ClassLoader {
         try (InputStream in = jar.getInputStream(entry)) {
             byte[] code = in.readAllBytes();
             return defineClass(name, code, 0, code.length);
-        } catch (IOException failed) {
-            throw new ClassNotFoundException("failed to read " + name + " from " + jar.getName(), failed);
+        } catch (IOException e) {
+            throw new ClassNotFoundException("failed to read " + name + " from " + jar.getName(), e);
         }
     }
 
@@ -108,8 +108,8 @@ final class ServerClasses extends ClassLoader {
         if (jar.getJarEntry(PREFIX + stored) == null) return null;
         try {
             return URI.create(root + stored).toURL();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -50,8 +50,8 @@ final class TemporaryDirectory implements AutoCloseable {
             Files.createDirectory(root.resolve("data"));
             deleteAbandoned(root);
             return new TemporaryDirectory(root, lock);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("failed to create the Kelp data directory: " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to create the Kelp data directory: " + e.getMessage(), e);
         }
     }
 
@@ -80,7 +80,7 @@ final class TemporaryDirectory implements AutoCloseable {
             try (FileChannel lock = FileChannel.open(directory.resolve(LOCK_FILE), StandardOpenOption.WRITE)) {
                 return lock.tryLock() != null;
             }
-        } catch (IOException used) {
+        } catch (IOException e) {
             // In use, or still being created.
             return false;
         }
@@ -91,9 +91,8 @@ final class TemporaryDirectory implements AutoCloseable {
         try {
             lock.close();
             delete(root);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(
-                    "failed to delete the Kelp data in " + root + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to delete the Kelp data in " + root + ": " + e.getMessage(), e);
         }
     }
 
@@ -114,7 +113,7 @@ final class TemporaryDirectory implements AutoCloseable {
                     return FileVisitResult.CONTINUE;
                 }
             });
-        } catch (NoSuchFileException gone) {
+        } catch (NoSuchFileException e) {
             // Already deleted.
         }
     }

@@ -50,7 +50,7 @@ public final class KelpServer
 
     /** Reference count of the running test classes and tests, which may be nested. */
     @GuardedBy("this")
-    private int users;
+    private int refCount;
 
     @GuardedBy("this")
     private @Nullable EmbeddedKelp running;
@@ -129,19 +129,19 @@ public final class KelpServer
 
     private synchronized void begin() {
         if (running == null) running = EmbeddedKelp.start(buckets);
-        users++;
+        refCount++;
     }
 
     private synchronized void end() throws Exception {
-        users--;
-        if (users > 0 || running == null) return;
-        EmbeddedKelp ending = running;
+        refCount--;
+        if (refCount > 0 || running == null) return;
+        EmbeddedKelp stopping = running;
         running = null;
         try {
             for (AutoCloseable client : clients.values()) client.close();
         } finally {
             clients.clear();
-            ending.close();
+            stopping.close();
         }
     }
 

@@ -115,7 +115,7 @@ final class ChangeWatcher implements WatchService {
                     add(next.get());
                     next.get().getEventsList().forEach(this::add);
                 }
-            } catch (IOException lost) {
+            } catch (IOException e) {
                 // The connection was lost or the key was cancelled; either way, the key is invalidated below.
             } finally {
                 invalidate(true);

@@ -59,8 +59,8 @@ final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
                     isEnded = true;
                 }
             }
-        } catch (IOException failed) {
-            throw new DirectoryIteratorException(failed);
+        } catch (IOException e) {
+            throw new DirectoryIteratorException(e);
         }
         return next != null;
     }

@@ -133,7 +133,7 @@ final class FilerLocks implements AutoCloseable {
                         .setKey(path)
                         .addAllLocks(locks)
                         .build());
-            } catch (IOException unreachable) {
+            } catch (IOException e) {
                 // Safe to ignore: the next renewal runs before the lease expires on the filer.
             }
         });

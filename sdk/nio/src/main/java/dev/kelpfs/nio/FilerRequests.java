@@ -130,7 +130,7 @@ final class FilerRequests {
      */
     void copy(String from, Entry source, FilerRequests target, String to, boolean replaces) throws IOException {
         target.existing(directory(to));
-        FuseAttributes kept = source.getAttributes();
+        FuseAttributes sourceAttributes = source.getAttributes();
         long now = clock.instant().getEpochSecond();
         try (InputStream content = client.data().open(readable(from, source))) {
             target.client
@@ -138,14 +138,14 @@ final class FilerRequests {
                     .write(
                             to,
                             content,
-                            WriteSpec.of(kept.getMime(), -1),
+                            WriteSpec.of(sourceAttributes.getMime(), -1),
                             written -> Entry.newBuilder()
                                     .setName(name(to))
                                     .setContent(written.inline())
                                     .addAllChunks(written.chunks())
                                     .setAttributes(FuseAttributes.newBuilder()
-                                            .setFileMode(kept.getFileMode())
-                                            .setMime(kept.getMime())
+                                            .setFileMode(sourceAttributes.getFileMode())
+                                            .setMime(sourceAttributes.getMime())
                                             .setMtime(now)
                                             .setCrtime(now)
                                             .setFileSize(written.bytes())
@@ -156,8 +156,8 @@ final class FilerRequests {
                                     .setEntry(entry)
                                     .setOExcl(!replaces)
                                     .build()));
-        } catch (FilerException failed) {
-            throw translate(to, failed);
+        } catch (FilerException e) {
+            throw translate(to, e);
         }
     }
 
@@ -186,8 +186,8 @@ final class FilerRequests {
                     .setName(name(path))
                     .setIsDeleteData(true)
                     .build());
-        } catch (FilerException failed) {
-            throw translate(path, failed);
+        } catch (FilerException e) {
+            throw translate(path, e);
         }
     }
 
@@ -212,20 +212,20 @@ final class FilerRequests {
                     .build());
         }
         FileChunk chunk = client.data().write(change.getPath(), content, offset, Placement.DEFAULT, synced);
-        boolean isKnown = false;
+        boolean mayBeReferenced = false;
         try {
             Entry changed = checkAccepted(
                             change.getPath(),
                             client.conditionally()
                                     .modifyUnambiguously(change.addChunks(chunk).build()))
                     .getEntry();
-            isKnown = true;
+            mayBeReferenced = true;
             return changed;
         } catch (FilerException failure) {
-            isKnown = !failure.changedNothing();
+            mayBeReferenced = !failure.changedNothing();
             throw failure;
         } finally {
-            if (!isKnown) client.data().discard(List.of(chunk));
+            if (!mayBeReferenced) client.data().discard(List.of(chunk));
         }
     }
 

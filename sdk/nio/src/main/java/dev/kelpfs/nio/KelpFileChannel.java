@@ -117,10 +117,10 @@ final class KelpFileChannel extends FileChannel {
     }
 
     @GuardedBy("this")
-    private void fetch(long at, long size, int wanted) throws IOException {
+    private void fetch(long at, long size, int requested) throws IOException {
         boolean isSequential = read.length > 0 && at == readOffset + read.length;
         int readAhead = isSequential ? Math.min(MAX_READ_BYTES, read.length * 2) : INITIAL_READ_BYTES;
-        int length = (int) Math.min(size - at, Math.max(readAhead, Math.min(wanted, MAX_READ_BYTES)));
+        int length = (int) Math.min(size - at, Math.max(readAhead, Math.min(requested, MAX_READ_BYTES)));
         entry = files.readable(path, entry);
         read = files.read(entry, at, length);
         readOffset = at;
@@ -300,7 +300,7 @@ final class KelpFileChannel extends FileChannel {
             KelpFileLock lock = new KelpFileLock(this, at, size, shared, range.get());
             locks.add(lock);
             return lock;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FileLockInterruptionException();
         }

@@ -165,7 +165,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         if (found.isPresent() || !creates) return found.orElseThrow(() -> new NoSuchFileException(path));
         try {
             return files.create(path, mode(FILE_MODE, attributes), "");
-        } catch (FileAlreadyExistsException raced) {
+        } catch (FileAlreadyExistsException e) {
             return files.existing(path);
         }
     }

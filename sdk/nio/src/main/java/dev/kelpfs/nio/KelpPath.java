@@ -190,8 +190,8 @@ final class KelpPath implements Path {
                     toAbsolutePath().toString(),
                     null,
                     null);
-        } catch (URISyntaxException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
         }
     }
 

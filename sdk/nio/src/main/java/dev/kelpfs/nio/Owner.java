@@ -39,7 +39,7 @@ record Owner(int id) implements GroupPrincipal {
         public GroupPrincipal lookupPrincipalByGroupName(String name) throws IOException {
             try {
                 return new Owner(Integer.parseUnsignedInt(name));
-            } catch (NumberFormatException noNumber) {
+            } catch (NumberFormatException e) {
                 throw new UserPrincipalNotFoundException(name);
             }
         }

@@ -217,7 +217,7 @@ class BadRequestsIT {
                     raw.send(nonsense);
                     raw.finish();
                     assertThat(raw.statusLine()).doesNotContain(" 200 ");
-                } catch (IOException cut) {
+                } catch (IOException e) {
                     // A reset connection counts as a response.
                 }
             }

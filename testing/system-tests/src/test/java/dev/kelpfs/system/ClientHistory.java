@@ -108,9 +108,9 @@ final class ClientHistory {
         while (!stopped.get()) {
             try {
                 step(random);
-            } catch (IOException unreachable) {
+            } catch (IOException e) {
                 // The server is down; the next step uses another one.
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
             }
@@ -184,7 +184,7 @@ final class ClientHistory {
                     "the volume of " + file.id + " is found",
                     MasterCluster.TIMEOUT,
                     () -> !isAlive(file.server) || isFound(file));
-        } catch (AssertionError lost) {
+        } catch (AssertionError e) {
             violations.add("the volume of " + file.id + " was not found: " + first.text());
         }
     }
@@ -195,7 +195,7 @@ final class ClientHistory {
             try {
                 FullResponse response = http.get(lookup(master, file.id));
                 if (response.status() == 200 && listsServer(file, response)) return true;
-            } catch (IOException unreachable) {
+            } catch (IOException e) {
                 continue;
             }
         }
@@ -205,7 +205,7 @@ final class ClientHistory {
     private boolean isAlive(String server) throws InterruptedException {
         try {
             return http.get(server + "/healthz").status() == 200;
-        } catch (IOException dead) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -222,8 +222,8 @@ final class ClientHistory {
                 FullResponse response = patient.get(file.server + "/" + file.id);
                 boolean whole = response.status() == 200 && Arrays.equals(response.body(), bytes(file.content));
                 if (!whole) lost.add(file.id + " at " + file.server + ": " + response);
-            } catch (IOException failed) {
-                lost.add(file.id + ": " + failed);
+            } catch (IOException e) {
+                lost.add(file.id + ": " + e);
             }
         }
         return lost;

@@ -136,7 +136,7 @@ final class ClientSite {
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).startsWith(prefix);
-        } catch (IOException notStarted) {
+        } catch (IOException e) {
             return false;
         }
     }

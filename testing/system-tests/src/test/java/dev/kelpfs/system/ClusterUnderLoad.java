@@ -37,10 +37,10 @@ final class ClusterUnderLoad {
             created.history.expectMoreWrites("the cluster is bootstrapped and writes succeed");
             created.cluster.awaitHealthy();
             return created;
-        } catch (Exception | AssertionError failed) {
+        } catch (Exception | AssertionError e) {
             created.history.stop();
             created.shutDown();
-            throw failed;
+            throw e;
         }
     }
 

@@ -37,9 +37,9 @@ class FaultSoakIT {
                 try {
                     fault.injectInto(cluster);
                     cluster.assertNoViolations();
-                } catch (AssertionError failed) {
+                } catch (AssertionError e) {
                     throw new AssertionError(
-                            "round " + round + " of seed " + seed + ", " + fault + ": " + failed.getMessage(), failed);
+                            "round " + round + " of seed " + seed + ", " + fault + ": " + e.getMessage(), e);
                 }
             }
         } finally {

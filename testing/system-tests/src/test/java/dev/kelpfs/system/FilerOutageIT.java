@@ -110,7 +110,7 @@ class FilerOutageIT {
         public int read(byte[] buffer, int from, int length) throws IOException {
             try {
                 if (master.isAlive() && content.available() < LARGE / 2) master.kill();
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 throw new InterruptedIOException("upload interrupted");
             }
             return content.read(buffer, from, length);

@@ -62,7 +62,7 @@ final class FilerUser {
                 }
                 default -> rename(directory);
             }
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             return false;
         }
         files = next;

@@ -193,8 +193,8 @@ class GatewayAccessIT {
         try {
             request.send();
             return true;
-        } catch (SftpException denied) {
-            assertThat(denied.getStatus()).isEqualTo(SftpConstants.SSH_FX_PERMISSION_DENIED);
+        } catch (SftpException e) {
+            assertThat(e.getStatus()).isEqualTo(SftpConstants.SSH_FX_PERMISSION_DENIED);
             return false;
         }
     }

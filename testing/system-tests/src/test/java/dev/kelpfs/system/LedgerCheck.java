@@ -25,8 +25,8 @@ final class LedgerCheck {
                         entry.check(http.get(entry.place().url() + "/"
                                         + entry.place().id()))
                                 .ifPresent(violations::add);
-                    } catch (Exception unreadable) {
-                        violations.add("cannot read " + entry.place().id() + ": " + unreadable);
+                    } catch (Exception e) {
+                        violations.add("cannot read " + entry.place().id() + ": " + e);
                     }
                 }
             }));

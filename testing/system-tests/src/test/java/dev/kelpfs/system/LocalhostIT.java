@@ -107,7 +107,7 @@ class LocalhostIT {
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(new InetSocketAddress("::1", 0));
             return true;
-        } catch (IOException none) {
+        } catch (IOException e) {
             return false;
         }
     }

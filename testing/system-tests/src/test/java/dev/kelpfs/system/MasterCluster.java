@@ -136,7 +136,7 @@ final class MasterCluster implements AutoCloseable {
             try {
                 JsonNode status = http.get(master(i) + "/cluster/status").json();
                 if (status.path("IsLeader").asBoolean(false)) return Optional.of(i);
-            } catch (IOException unreachable) {
+            } catch (IOException e) {
                 continue;
             }
         }

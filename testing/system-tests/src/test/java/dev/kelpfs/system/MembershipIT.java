@@ -150,7 +150,7 @@ class MembershipIT {
     private static Optional<HttpFiles.Assignment> assigned(int index) throws InterruptedException {
         try {
             return shortTimeoutHttp.tryAssign(cluster.master(index));
-        } catch (IOException rejected) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

@@ -80,7 +80,7 @@ final class MountedDirectory implements AutoCloseable {
                 timedOut[0] = true;
                 process.close();
                 reading.interrupt();
-            } catch (InterruptedException ended) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });

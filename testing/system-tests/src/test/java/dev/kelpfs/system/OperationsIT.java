@@ -144,10 +144,10 @@ class OperationsIT {
             if (response.status() != 200) return false;
             assertThat(response.body()).as(path).isEqualTo(content(path, files.get(path)));
             return true;
-        } catch (IOException failed) {
+        } catch (IOException e) {
             return false;
-        } catch (InterruptedException ended) {
-            throw new IllegalStateException(ended);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -71,9 +71,9 @@ final class ReplicatedLoad {
         List<HttpFiles.Assignment> own = new ArrayList<>();
         try {
             while (!stopping.get() && errors.isEmpty()) step(random, own);
-        } catch (IOException | RuntimeException failed) {
-            errors.add(failed.toString());
-        } catch (InterruptedException interrupted) {
+        } catch (IOException | RuntimeException e) {
+            errors.add(e.toString());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -108,7 +108,7 @@ final class ReplicatedLoad {
     private Optional<HttpFiles.Assignment> tryAssign(SplittableRandom random) throws InterruptedException {
         try {
             return cluster.tryAssign(replications.get(random.nextInt(replications.size())));
-        } catch (IOException rejected) {
+        } catch (IOException e) {
             failures.incrementAndGet();
             return Optional.empty();
         }
@@ -139,7 +139,7 @@ final class ReplicatedLoad {
                     acknowledged.incrementAndGet();
                     return;
                 }
-            } catch (IOException unreachable) {
+            } catch (IOException e) {
                 // The server was killed and will be restarted.
             }
             failures.incrementAndGet();

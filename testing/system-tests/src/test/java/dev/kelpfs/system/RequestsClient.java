@@ -78,7 +78,7 @@ final class RequestsClient implements RealClient {
                     .redirectErrorStream(true)
                     .start();
             return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-        } catch (IOException notThere) {
+        } catch (IOException e) {
             return "";
         }
     }

@@ -261,8 +261,8 @@ class S3StartIT {
                     .reduce((_, later) -> later)
                     .orElseThrow()
                     .group(1);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -141,7 +141,7 @@ final class SpreadCluster implements AutoCloseable {
     Optional<JsonNode> status(Machine master) throws InterruptedException {
         try {
             return Optional.of(http.get(master.address() + "/cluster/status").json());
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

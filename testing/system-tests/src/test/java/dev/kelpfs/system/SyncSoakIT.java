@@ -86,8 +86,8 @@ class SyncSoakIT {
                     return !all.isEmpty() && all.equals(b.all("/s"));
                 });
                 return;
-            } catch (AssertionError notYet) {
-                if (wait == MAX_WAITS) throw notYet;
+            } catch (AssertionError e) {
+                if (wait == MAX_WAITS) throw e;
             }
         }
     }

@@ -68,7 +68,7 @@ final class TermWatch implements AutoCloseable {
                     }
                     Thread.sleep(POLL_INTERVAL_MILLIS);
                 }
-            } catch (InterruptedException closed) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -85,9 +85,9 @@ final class TermWatch implements AutoCloseable {
             if (before != null && !before.equals(master)) {
                 violations.accept(before + " and " + master + " both assigned in term " + term.get());
             }
-        } catch (IOException | StatusRuntimeException unreachable) {
+        } catch (IOException | StatusRuntimeException e) {
             // The master is down, paused or unreachable; the next round retries.
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             busy.remove(master);

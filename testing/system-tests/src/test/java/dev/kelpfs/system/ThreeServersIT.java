@@ -94,7 +94,8 @@ class ThreeServersIT {
         FullResponse impossible = http.get(server(0) + "/dir/assign?replication=100");
         assertThat(impossible.status()).isEqualTo(406);
         assertThat(impossible.text())
-                .contains("replication 100 needs 2 data centers, but only 1 is known; start a volume server with -dataCenter");
+                .contains(
+                        "replication 100 needs 2 data centers, but only 1 is known; start a volume server with -dataCenter");
     }
 
     private void verifySubmitAndRedirect() throws Exception {

@@ -168,7 +168,7 @@ class TlsClusterIT {
     private static Optional<StoredFile> tryPut(KelpClient kelp, byte[] content) {
         try {
             return Optional.of(kelp.put(NewFile.of(content), Placement.DEFAULT.replicated("001")));
-        } catch (KelpException notYet) {
+        } catch (KelpException e) {
             return Optional.empty();
         }
     }

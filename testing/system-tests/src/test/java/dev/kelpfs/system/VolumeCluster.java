@@ -138,7 +138,7 @@ final class VolumeCluster implements AutoCloseable {
     private static boolean isStopped(Path task) {
         try {
             return Files.readString(task.resolve("status")).contains("State:\tT");
-        } catch (IOException ended) {
+        } catch (IOException e) {
             return true;
         }
     }

@@ -34,9 +34,9 @@ final class WeedLauncher {
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                         .start()
                         .waitFor();
-            } catch (IOException notStarted) {
-                throw new UncheckedIOException(notStarted);
-            } catch (InterruptedException ended) {
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }

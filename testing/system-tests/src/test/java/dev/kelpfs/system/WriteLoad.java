@@ -66,11 +66,11 @@ final class WriteLoad {
         List<Ledger.Entry> own = new ArrayList<>();
         try {
             while (errors.isEmpty()) step(random, own);
-        } catch (IOException failed) {
-            if (!failuresExpected.get()) errors.add(failed.toString());
-        } catch (AssertionError wrong) {
-            errors.add(wrong.toString());
-        } catch (InterruptedException interrupted) {
+        } catch (IOException e) {
+            if (!failuresExpected.get()) errors.add(e.toString());
+        } catch (AssertionError e) {
+            errors.add(e.toString());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -44,10 +44,10 @@ public final class Await {
                 Optional<T> found = probe.call();
                 if (found.isPresent()) return found.get();
                 last = null;
-            } catch (InterruptedException interrupted) {
-                throw interrupted;
-            } catch (Exception notYet) {
-                last = notYet;
+            } catch (InterruptedException e) {
+                throw e;
+            } catch (Exception e) {
+                last = e;
             }
             if (timedOut) break;
             Thread.sleep(backoffMillis);

@@ -92,8 +92,8 @@ public final class SeededRounds {
                     long before = THREAD_BEAN.getCurrentThreadCpuTime();
                     try {
                         runRound(seed, number, round);
-                    } catch (AssertionError failed) {
-                        failure.compareAndSet(null, failed);
+                    } catch (AssertionError e) {
+                        failure.compareAndSet(null, e);
                     }
                     spentNanos.addAndGet(THREAD_BEAN.getCurrentThreadCpuTime() - before);
                 }
@@ -108,20 +108,20 @@ public final class SeededRounds {
     private static void runRound(Seed seed, long number, Round round) {
         try {
             round.run(seed.derive(number));
-        } catch (Throwable failed) {
+        } catch (Throwable e) {
             throw new AssertionError(
                     "round " + number + " of seed " + seed + " (reproduce with -D" + Seed.PROPERTY + "=" + seed + " -D"
-                            + ROUND_PROPERTY + "=" + number + "): " + failed.getMessage(),
-                    failed);
+                            + ROUND_PROPERTY + "=" + number + "): " + e.getMessage(),
+                    e);
         }
     }
 
     private static void join(Thread thread) {
         try {
             thread.join();
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while running rounds", stop);
+            throw new AssertionError("interrupted while running rounds", e);
         }
     }
 }

@@ -27,7 +27,7 @@ public final class TestDirectories implements ParameterResolver, AfterEachCallba
         String name = test.getTestClass().map(Class::getSimpleName).orElse("test") + "-"
                 + test.getTestMethod().map(method -> method.getName()).orElse("all");
         TestDirectory directory = TestDirectory.create(name);
-        test.getStore(NAMESPACE).put(parameter.getIndex(), new Closing(directory, test));
+        test.getStore(NAMESPACE).put(parameter.getIndex(), new DirectoryCleanup(directory, test));
         return directory;
     }
 
@@ -48,7 +48,7 @@ public final class TestDirectories implements ParameterResolver, AfterEachCallba
      * Deletes or keeps a directory when JUnit closes its store at the end of the test, by which time the result is
      * known.
      */
-    private record Closing(TestDirectory directory, ExtensionContext test) implements AutoCloseable {
+    private record DirectoryCleanup(TestDirectory directory, ExtensionContext test) implements AutoCloseable {
         @Override
         public void close() {
             // Store lookups fall back to parent contexts, so the key includes the test's id to avoid matching a

@@ -33,9 +33,9 @@ public final class TestDirectory implements AutoCloseable {
         try {
             return new TestDirectory(
                     Files.createTempDirectory("kelp-" + name.replaceAll("[^A-Za-z0-9.-]+", "-") + "-"));
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw new UncheckedIOException(
-                    "failed to create a directory under " + System.getProperty("java.io.tmpdir"), failed);
+                    "failed to create a directory under " + System.getProperty("java.io.tmpdir"), e);
         }
     }
 
@@ -62,8 +62,8 @@ public final class TestDirectory implements AutoCloseable {
         }
         try {
             deleteAll();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("failed to delete " + path, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to delete " + path, e);
         }
     }
 
@@ -76,8 +76,8 @@ public final class TestDirectory implements AutoCloseable {
             try {
                 Files.walkFileTree(path, new Deleter());
                 return;
-            } catch (DirectoryNotEmptyException written) {
-                if (attempt == MAX_ATTEMPTS) throw written;
+            } catch (DirectoryNotEmptyException e) {
+                if (attempt == MAX_ATTEMPTS) throw e;
                 LockSupport.parkNanos(RETRY_DELAY_NANOS);
             }
         }

@@ -51,8 +51,8 @@ public final class AotCacheTraining {
             } else {
                 tools();
             }
-        } catch (Throwable failed) {
-            failed.printStackTrace();
+        } catch (Throwable e) {
+            e.printStackTrace();
             // Halt, because any servers still running would keep this process alive and block the build.
             Runtime.getRuntime().halt(ExitCode.FAILED.number());
         }
@@ -62,7 +62,7 @@ public final class AotCacheTraining {
     private static void exitAfterTimeout() {
         try {
             Thread.sleep(TIMEOUT);
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException e) {
             return;
         }
         System.err.println("AOT training timed out after " + TIMEOUT.toSeconds() + " s");
@@ -169,7 +169,7 @@ public final class AotCacheTraining {
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket(port)) {
             return socket.isBound();
-        } catch (IOException taken) {
+        } catch (IOException e) {
             return false;
         }
     }

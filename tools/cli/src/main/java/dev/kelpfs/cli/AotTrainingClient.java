@@ -80,8 +80,8 @@ final class AotTrainingClient {
         for (int i = 0; i < MAX_CONNECT_ATTEMPTS; i++) {
             try {
                 return new TrainingConnection(port);
-            } catch (IOException notYet) {
-                last = notYet;
+            } catch (IOException e) {
+                last = e;
             }
             Thread.sleep(RETRY_DELAY_MILLIS);
         }
@@ -150,8 +150,8 @@ final class AotTrainingClient {
             try (TrainingConnection master = new TrainingConnection(masterPort)) {
                 String response = master.call("GET", "/dir/assign", "", "");
                 if (FILE_ID.matcher(response).find()) return response;
-            } catch (IOException notYet) {
-                last = notYet;
+            } catch (IOException e) {
+                last = e;
             }
             Thread.sleep(RETRY_DELAY_MILLIS);
         }

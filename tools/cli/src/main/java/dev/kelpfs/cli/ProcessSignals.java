@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * Thread-safe.
  */
 final class ProcessSignals implements Signals {
-    private static final int STATUS_AFTER_TIMEOUT = 1;
+    private static final int FORCED_EXIT_STATUS = 1;
 
     private final CountDownLatch stopping = new CountDownLatch(1);
 
@@ -44,7 +44,7 @@ final class ProcessSignals implements Signals {
      * already on disk.
      */
     private void stopOrHalt() {
-        if (stopping.getCount() == 0) Runtime.getRuntime().halt(STATUS_AFTER_TIMEOUT);
+        if (stopping.getCount() == 0) Runtime.getRuntime().halt(FORCED_EXIT_STATUS);
         stop();
     }
 
@@ -70,12 +70,12 @@ final class ProcessSignals implements Signals {
             Object instance = signal.getConstructor(String.class).newInstance(name);
             Object previous = signal.getMethod("handle", signal, handler).invoke(null, instance, proxy);
             return previous != handler.getField("SIG_IGN").get(null);
-        } catch (InvocationTargetException reserved) {
+        } catch (InvocationTargetException e) {
             // The JVM or the OS reserves this signal, so it keeps its default action.
             return true;
-        } catch (ReflectiveOperationException missing) {
+        } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(
-                    "sun.misc.Signal is not available in this Java runtime; JDK 25 is required", missing);
+                    "sun.misc.Signal is not available in this Java runtime; JDK 25 is required", e);
         }
     }
 }

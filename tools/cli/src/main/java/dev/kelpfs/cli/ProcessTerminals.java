@@ -18,8 +18,8 @@ final class ProcessTerminals implements Terminals {
         if (isatty == null) return false;
         try {
             return (int) isatty.invokeExact(stream.descriptor()) == 1;
-        } catch (Throwable impossible) {
-            throw new IllegalStateException("isatty failed", impossible);
+        } catch (Throwable e) {
+            throw new IllegalStateException("isatty failed", e);
         }
     }
 

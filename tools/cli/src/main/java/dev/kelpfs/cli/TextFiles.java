@@ -20,7 +20,7 @@ final class TextFiles implements TextFileReader {
                 throw new IOException(file + " exceeds the limit of " + MAX_BYTES + " bytes for configuration files");
             }
             return Optional.of(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException e) {
             return Optional.empty();
         }
     }

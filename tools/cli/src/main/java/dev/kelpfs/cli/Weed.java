@@ -76,8 +76,8 @@ final class Weed {
         command.warmUp(context);
         try {
             Logging.start(LogSettings.of(invocation.global(), command.isQuiet()), context.err());
-        } catch (IllegalArgumentException badSetting) {
-            return usage(List.of(String.valueOf(badSetting.getMessage())), HelpText.globalFlags());
+        } catch (IllegalArgumentException e) {
+            return usage(List.of(String.valueOf(e.getMessage())), HelpText.globalFlags());
         }
         try {
             ExitCode code = command.run(invocation);

@@ -122,7 +122,7 @@ class PermissionsPageTest {
     }
 
     private static String text(PermissionTables.Rpc method) {
-        String mark = method.isListed() ? "*" : method.isAlwaysKnown() ? "**" : "";
+        String mark = method.requiresWhiteList() ? "*" : method.alwaysRequiresAuthentication() ? "**" : "";
         String name = mark + method.name() + mark;
         return method.maxMessageBytes() == 4 * MEBIBYTE ? name : name + " " + method.maxMessageBytes() / MEBIBYTE;
     }

@@ -133,7 +133,7 @@ class UnresponsiveClusterIT {
                         .as("%s: %s", end.getKey(), world.err())
                         .isEqualTo(ExitCode.FAILED);
                 softly.assertThat(world.err() + world.out()).as(end.getKey()).contains(address());
-            } catch (TimeoutException timeout) {
+            } catch (TimeoutException e) {
                 softly.fail(end.getKey() + " did not exit; output: " + world.err());
             }
         }

@@ -80,7 +80,7 @@ final class Console implements BlockingHandler {
         Optional<LoginSession> session;
         try {
             session = sessions.of(request);
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             return PageLayout.small(
                     503,
                     "Cannot verify your session",
@@ -88,7 +88,7 @@ final class Console implements BlockingHandler {
                     <p class="problem" role="alert">Your session could not be verified because the identity provider is unreachable:
                     {}</p>
                     <p>Try again, or <a href="{}">log in with an access key</a>.</p>
-                    """, String.valueOf(unreachable.getMessage()), "./" + pathToRoot(path) + LoginPages.PATH));
+                    """, String.valueOf(e.getMessage()), "./" + pathToRoot(path) + LoginPages.PATH));
         }
         if (session.isEmpty()) {
             if (request.isRead() && !isScriptRequest(request))
@@ -123,13 +123,13 @@ final class Console implements BlockingHandler {
             Response response = page.handler().handle(context);
             if (!context.change().isEmpty()) auditLog.add(context, "done");
             return response;
-        } catch (HttpException rejected) {
-            return failed(context, rejected.status(), rejected.reason());
-        } catch (EntryPathException invalid) {
-            return failed(context, 400, String.valueOf(invalid.getMessage()));
-        } catch (IOException failed) {
-            LOG.debug("{} {}", context.request().method(), context.request().path(), failed);
-            return failed(context, 502, String.valueOf(failed.getMessage()));
+        } catch (HttpException e) {
+            return failed(context, e.status(), e.reason());
+        } catch (EntryPathException e) {
+            return failed(context, 400, String.valueOf(e.getMessage()));
+        } catch (IOException e) {
+            LOG.debug("{} {}", context.request().method(), context.request().path(), e);
+            return failed(context, 502, String.valueOf(e.getMessage()));
         }
     }
 

@@ -124,9 +124,9 @@ public final class ConsoleServer {
                 RemoteFileTree.connect(FilerClientOptions.of(known).withTls(tls), id -> reads.sign(id.toString()));
         try {
             return start(config, remote, environment);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             remote.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -157,7 +157,7 @@ public final class ConsoleServer {
             ServerBuilder server, ConsoleConfig config, FileTree files, StoredIdentities identities, LoginLinks links)
             throws IOException {
         ServerEnvironment environment = server.environment();
-        if (files instanceof AutoCloseable remote) server.addPart(remote);
+        if (files instanceof AutoCloseable remote) server.addComponent(remote);
         MasterRpc masters = masters(config, server.channels(), environment, MASTERS_WAIT);
         ClusterWatch cluster = new ClusterWatch(masters, new VolumeServerRpc(server.channels()), environment);
         EventLog events = new EventLog(files);
@@ -171,14 +171,14 @@ public final class ConsoleServer {
                         "",
                         job.command(),
                         job.result().filter(Job.Result::isDone).isPresent() ? "done" : job.lastLine())));
-        Measurements measurements = server.addPart(Measurements.start(
+        Measurements measurements = server.addComponent(Measurements.start(
                 environment,
                 config.directory().map(directory -> directory.resolve("console-history")),
                 new ClusterRequests(masters, server.channels(), cluster)::read,
                 cluster::measure));
         ServerDiscovery others = new ServerDiscovery(masters, environment.ticker());
         UserStorage storage =
-                server.addPart(new UserStorage(() -> config.gateway().get().or(others::gateway)));
+                server.addComponent(new UserStorage(() -> config.gateway().get().or(others::gateway)));
         List<Page> pages = new ArrayList<>();
         pages.add(new OverviewPage(cluster, measurements.history()).page());
         pages.add(new ServersPage(cluster, masters).page());

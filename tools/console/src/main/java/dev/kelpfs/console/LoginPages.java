@@ -154,7 +154,7 @@ final class LoginPages implements ProviderPages.Outcome {
             sessions.end(session.id());
             response = PageContext.redirect(PageLinks.to(
                     PATH, "left", session.isFederated() ? session.stored().loginMethod() : ""));
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             response = reject(
                     503,
                     "You are logged out in this browser, but the filer is unreachable, so the session may remain"

@@ -85,7 +85,7 @@ final class SearchPage {
         users.find(context, text).ifPresent(link -> hits.add(new Hit("user", text, link)));
         try {
             hits.addAll(searchStorage(context, text));
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             // The bucket does not exist, or the user has no access to it.
         }
         return hits;

@@ -36,7 +36,7 @@ final class ServerDiscovery {
             if (gateway.filter(found::contains).isEmpty())
                 gateway = found.stream().findFirst();
             lookupNanos = ticker.nanos();
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             // The last known gateway may still be reachable.
         }
         return gateway;
@@ -52,10 +52,10 @@ final class ServerDiscovery {
         try {
             for (Members.Member member : Members.of(masters, kind, ""))
                 found.add(ServerAddress.parse(member.address()));
-        } catch (ServerCallException unreachable) {
-            throw new IOException(unreachable.getMessage(), unreachable);
-        } catch (IllegalArgumentException invalid) {
-            throw new IOException("invalid " + kind + " address: " + invalid.getMessage(), invalid);
+        } catch (ServerCallException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("invalid " + kind + " address: " + e.getMessage(), e);
         }
         return found;
     }

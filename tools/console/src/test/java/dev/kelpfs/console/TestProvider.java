@@ -129,8 +129,8 @@ final class TestProvider implements AutoCloseable {
         try {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(verifier.getBytes(UTF_8));
             return Base64.getUrlEncoder().withoutPadding().encodeToString(hash);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -146,8 +146,8 @@ final class TestProvider implements AutoCloseable {
                 new JWSHeader.Builder(JWSAlgorithm.ES256).keyID("1").build(), claims.build());
         try {
             token.sign(new ECDSASigner(fault == Fault.KEY ? unknownKey : key));
-        } catch (JOSEException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (JOSEException e) {
+            throw new IllegalStateException(e);
         }
         String renewal = "renewal-" + number.incrementAndGet();
         refreshTokens.put(renewal, user);

@@ -84,9 +84,9 @@ final class ChangeRecorder {
         try {
             session.filers()
                     .send("recording the event", session.filer().address(), TIMEOUT, stub -> stub.createEntry(request));
-        } catch (ServerCallException unreachable) {
+        } catch (ServerCallException e) {
             // A cluster without a filer has no event log.
-            LOG.debug("failed to store the event in a filer: {}", unreachable.getMessage());
+            LOG.debug("failed to store the event in a filer: {}", e.getMessage());
         }
     }
 

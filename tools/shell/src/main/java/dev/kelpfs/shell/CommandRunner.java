@@ -65,8 +65,8 @@ final class CommandRunner {
         List<String> words;
         try {
             words = ShellLine.words(text);
-        } catch (IllegalArgumentException invalid) {
-            return failed(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException e) {
+            return failed(String.valueOf(e.getMessage()));
         }
         if (words.isEmpty()) return Outcome.DONE;
         String name = words.getFirst();
@@ -124,17 +124,16 @@ final class CommandRunner {
             command.run(new CommandRun(flags, rest, session, out, err));
             recorder.add(command, flags, ShellLine.words(text), Event.DONE);
             return Outcome.DONE;
-        } catch (CommandException | ServerCallException | IOException failed) {
-            LOG.debug("{}", text, failed);
+        } catch (CommandException | ServerCallException | IOException e) {
+            LOG.debug("{}", text, e);
             // Record the failure, since the command may have made partial changes. Skip this after a server error, when
             // the filer may be unreachable too.
-            if (failed instanceof CommandException)
-                recorder.add(command, flags, ShellLine.words(text), IoErrorText.of(failed));
-            return failed(command.name() + ": " + IoErrorText.of(failed));
-        } catch (RuntimeException bug) {
+            if (e instanceof CommandException) recorder.add(command, flags, ShellLine.words(text), IoErrorText.of(e));
+            return failed(command.name() + ": " + IoErrorText.of(e));
+        } catch (RuntimeException e) {
             // Keep the shell running after an internal error, so that a later command can still release the lock.
-            LOG.error("{}", text, bug);
-            return failed(command.name() + ": internal error: " + bug + "; run weed shell -debug for a stack trace");
+            LOG.error("{}", text, e);
+            return failed(command.name() + ": internal error: " + e + "; run weed shell -debug for a stack trace");
         } finally {
             out.flush();
         }

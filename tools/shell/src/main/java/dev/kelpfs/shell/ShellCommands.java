@@ -89,7 +89,7 @@ final class ShellCommands {
 
     static List<ShellCommand> all() {
         return Stream.<List<ShellCommand>>of(
-                        single(),
+                        standalone(),
                         List.of(new ConfigureCommand()),
                         BucketCommands.all(),
                         EventCommands.all(),
@@ -105,7 +105,7 @@ final class ShellCommands {
                 .toList();
     }
 
-    private static List<ShellCommand> single() {
+    private static List<ShellCommand> standalone() {
         return List.of(
                 new ClusterCheckCommand(),
                 new ClusterFilersCommand(),

@@ -23,11 +23,11 @@ final class ShortFlags {
                 .map(Flag::name)
                 .collect(Collectors.toSet());
         List<String> expand = new ArrayList<>();
-        boolean areFlags = true;
+        boolean inFlags = true;
         for (String argument : arguments) {
-            areFlags &= argument.startsWith("-") && !argument.equals("--");
+            inFlags &= argument.startsWith("-") && !argument.equals("--");
             String letters = argument.startsWith("-") ? argument.substring(1) : "";
-            boolean isGroup = areFlags
+            boolean isGroup = inFlags
                     && letters.length() > 1
                     && !known.contains(letters)
                     && letters.chars().allMatch(letter -> switches.contains(Character.toString(letter)));

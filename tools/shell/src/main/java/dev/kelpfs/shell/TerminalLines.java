@@ -55,12 +55,12 @@ final class TerminalLines implements LineSource {
                 .build();
         try {
             reader.getHistory().attach(reader);
-        } catch (UncheckedIOException unreadable) {
+        } catch (UncheckedIOException e) {
             // The file was not written by this shell, so leave it untouched and disable history.
             LOG.warn(
                     "history is disabled because {} is not a valid history file: {}; delete it",
                     historyFile,
-                    unreadable.getMessage());
+                    e.getMessage());
             reader.setVariable(LineReader.HISTORY_FILE, null);
         }
     }
@@ -75,7 +75,7 @@ final class TerminalLines implements LineSource {
     public Optional<String> next() {
         try {
             return Optional.of(reader.readLine(PROMPT));
-        } catch (EndOfFileException | UserInterruptException leave) {
+        } catch (EndOfFileException | UserInterruptException e) {
             return Optional.empty();
         }
     }
@@ -84,9 +84,9 @@ final class TerminalLines implements LineSource {
     public void close() throws IOException {
         try {
             reader.getHistory().save();
-        } catch (IOException lost) {
+        } catch (IOException e) {
             // The file may belong to another user. This does not affect the commands that already ran.
-            LOG.warn("cannot save the shell history: {}", lost.toString());
+            LOG.warn("cannot save the shell history: {}", e.toString());
         } finally {
             terminal.close();
         }

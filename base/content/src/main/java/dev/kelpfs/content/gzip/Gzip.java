@@ -89,8 +89,8 @@ public final class Gzip {
                     Thread.yield();
                 }
             }
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
         return isWorthKeeping(compressed.bytes(), plainBytes) ? Optional.of(compressed.pieces()) : Optional.empty();
     }

@@ -41,8 +41,8 @@ public final class InflatedContent implements ContentSource {
         boolean measured = false;
         byte[] piece = new byte[PIECE_BYTES];
         try (InputStream plain = new GZIPInputStream(compressed.get(), PIECE_BYTES)) {
-            for (int got = plain.read(piece); got >= 0; got = plain.read(piece)) {
-                bytes += got;
+            for (int bytesRead = plain.read(piece); bytesRead >= 0; bytesRead = plain.read(piece)) {
+                bytes += bytesRead;
                 if (bytes > Gzip.MAX_PLAIN_BYTES) {
                     throw new HttpException(
                             500,
@@ -77,12 +77,13 @@ public final class InflatedContent implements ContentSource {
         try (InputStream plain = new GZIPInputStream(compressed.get(), PIECE_BYTES)) {
             plain.skipNBytes(from);
             byte[] piece = new byte[PIECE_BYTES];
-            long left = count;
-            while (left > 0) {
-                int got = plain.read(piece, 0, (int) Math.min(piece.length, left));
-                if (got < 0) throw new EOFException("inflated data is truncated: " + left + " bytes missing");
-                sink.write(ByteBuffer.wrap(piece, 0, got));
-                left -= got;
+            long remaining = count;
+            while (remaining > 0) {
+                int bytesRead = plain.read(piece, 0, (int) Math.min(piece.length, remaining));
+                if (bytesRead < 0)
+                    throw new EOFException("inflated data is truncated: " + remaining + " bytes missing");
+                sink.write(ByteBuffer.wrap(piece, 0, bytesRead));
+                remaining -= bytesRead;
             }
         }
     }

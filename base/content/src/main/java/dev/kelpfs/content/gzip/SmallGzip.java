@@ -56,13 +56,13 @@ public final class SmallGzip {
                 .put((byte) MAGIC)
                 .put(DEFLATED)
                 .position(HEADER_BYTES);
-        CRC32 sum = new CRC32();
+        CRC32 crc = new CRC32();
         Deflater pooled = DEFLATERS.poll();
         // Higher compression levels take up to three times as long and save only a few percent.
         Deflater deflater = pooled != null ? pooled : new Deflater(Deflater.BEST_SPEED, true);
         try {
             for (ByteBuffer part : data) {
-                sum.update(part.duplicate());
+                crc.update(part.duplicate());
                 deflater.setInput(part.duplicate());
                 while (!deflater.needsInput() && compressed.remaining() > TRAILER_BYTES) deflate(deflater, compressed);
             }
@@ -73,7 +73,7 @@ public final class SmallGzip {
             deflater.reset();
             if (!DEFLATERS.offer(deflater)) deflater.end();
         }
-        compressed.putInt((int) sum.getValue()).putInt(bytes).flip();
+        compressed.putInt((int) crc.getValue()).putInt(bytes).flip();
         return Gzip.isWorthKeeping(compressed.remaining(), bytes) ? Optional.of(compressed) : Optional.empty();
     }
 
@@ -109,7 +109,7 @@ public final class SmallGzip {
             ByteBuffer target = plain.nioBuffer(0, plainBytes + 1);
             isComplete = inflate(compressed.nioBuffer(start + HEADER_BYTES, bytes - HEADER_BYTES), target)
                     && target.position() == plainBytes
-                    && sum(target.flip()) == compressed.getIntLE(start + bytes - TRAILER_BYTES);
+                    && crc(target.flip()) == compressed.getIntLE(start + bytes - TRAILER_BYTES);
             return isComplete ? Optional.of(plain.writerIndex(plainBytes)) : Optional.empty();
         } finally {
             if (!isComplete) plain.release();
@@ -124,7 +124,7 @@ public final class SmallGzip {
             inflater.setInput(compressed);
             inflater.inflate(target);
             return inflater.finished() && inflater.getRemaining() == TRAILER_BYTES;
-        } catch (DataFormatException corrupt) {
+        } catch (DataFormatException e) {
             return false;
         } finally {
             inflater.reset();
@@ -132,9 +132,9 @@ public final class SmallGzip {
         }
     }
 
-    private static int sum(ByteBuffer plain) {
-        CRC32 sum = new CRC32();
-        sum.update(plain);
-        return (int) sum.getValue();
+    private static int crc(ByteBuffer plain) {
+        CRC32 crc = new CRC32();
+        crc.update(plain);
+        return (int) crc.getValue();
     }
 }

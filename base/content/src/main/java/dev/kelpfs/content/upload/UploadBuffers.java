@@ -96,13 +96,13 @@ public final class UploadBuffers implements AutoCloseable {
             pieces.add(piece);
             ByteBuffer space = piece.nioBuffer(0, size);
             while (space.hasRemaining()) {
-                int got = body.read(space);
-                if (got < 0) {
+                int bytesRead = body.read(space);
+                if (bytesRead < 0) {
                     piece.writerIndex(space.position());
                     return;
                 }
-                bytes += got;
-                receivedBytes += got;
+                bytes += bytesRead;
+                receivedBytes += bytesRead;
                 if (memory.mustRelease(reservedBytes, receivedBytes, reservedSinceNanos)) throw tooSlow();
                 if (bytes > limitBytes) throw overLimit(limitBytes);
             }

@@ -50,8 +50,8 @@ public sealed interface UploadFormat {
         try {
             MediaType.parse(contentType);
             return new Raw();
-        } catch (MalformedMediaTypeException malformed) {
-            throw new HttpException(400, "malformed Content-Type: " + malformed.getMessage());
+        } catch (MalformedMediaTypeException e) {
+            throw new HttpException(400, "malformed Content-Type: " + e.getMessage());
         }
     }
 

@@ -103,7 +103,7 @@ public record UploadHead(String name, String mime, String encoding, String expec
             return baseName(parsed.parameter("filename")
                     .or(() -> parsed.parameter("name"))
                     .orElse(""));
-        } catch (MalformedMediaTypeException noDisposition) {
+        } catch (MalformedMediaTypeException e) {
             return "";
         }
     }

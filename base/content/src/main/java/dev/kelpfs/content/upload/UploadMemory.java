@@ -84,9 +84,9 @@ public final class UploadMemory {
                     hasRejected = true;
                 }
                 return waiter.granted;
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 if (waiter.granted) free(client, waiter.bytes);
-                throw interrupted;
+                throw e;
             } finally {
                 // This waiter timed out or was interrupted; the next waiter's request may be small enough to grant.
                 if (waiters.remove(waiter)) grant();

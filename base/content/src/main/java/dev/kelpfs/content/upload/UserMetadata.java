@@ -99,7 +99,7 @@ public final class UserMetadata {
                 else parser.skipChildren();
             }
             return metadata;
-        } catch (JacksonException malformed) {
+        } catch (JacksonException e) {
             return Map.of();
         }
     }

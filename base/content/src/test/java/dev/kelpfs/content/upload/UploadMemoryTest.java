@@ -93,8 +93,8 @@ class UploadMemoryTest {
     private static InetAddress address(int last) {
         try {
             return InetAddress.getByAddress(new byte[] {10, 0, 0, (byte) last});
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException(e);
         }
     }
 }

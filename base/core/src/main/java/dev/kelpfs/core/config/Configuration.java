@@ -22,7 +22,7 @@ public final class Configuration {
     private static final List<String> FALSE = List.of("0", "f", "F", "false", "FALSE", "False");
 
     /** A setting from a file: its value (or values, for an array) and the file and line that define it. */
-    record Setting(List<String> values, String where) {
+    record Setting(List<String> values, String origin) {
         Setting {
             values = List.copyOf(values);
         }
@@ -77,7 +77,7 @@ public final class Configuration {
     }
 
     /** Returns an array value. A single string is split on commas, because environment variables cannot hold arrays. */
-    public List<String> texts(String key) {
+    public List<String> stringList(String key) {
         Optional<Setting> found = find(key);
         if (found.isEmpty()) return List.of();
         List<String> values = found.get().values();
@@ -106,8 +106,8 @@ public final class Configuration {
         String text = text(key).orElse("");
         try {
             return text.isEmpty() ? defaultValue : Long.parseLong(text);
-        } catch (NumberFormatException notANumber) {
-            throw bad(key, text, "an integer", notANumber);
+        } catch (NumberFormatException e) {
+            throw bad(key, text, "an integer", e);
         }
     }
 
@@ -120,8 +120,8 @@ public final class Configuration {
         String text = text(key).orElse("");
         try {
             return text.isEmpty() ? defaultValue : Double.parseDouble(text);
-        } catch (NumberFormatException notANumber) {
-            throw bad(key, text, "a number", notANumber);
+        } catch (NumberFormatException e) {
+            throw bad(key, text, "a number", e);
         }
     }
 
@@ -134,14 +134,14 @@ public final class Configuration {
         String text = text(key).orElse("");
         try {
             return text.isEmpty() ? defaultValue : DurationText.parse(text);
-        } catch (IllegalArgumentException notADuration) {
-            throw bad(key, text, "a duration such as 300ms or 10s", notADuration);
+        } catch (IllegalArgumentException e) {
+            throw bad(key, text, "a duration such as 300ms or 10s", e);
         }
     }
 
     /** Describes where a key's value comes from, for use in messages: a variable name, or a file and line. */
     public String origin(String key) {
-        return find(key).map(Setting::where).orElse("the default");
+        return find(key).map(Setting::origin).orElse("the default");
     }
 
     /**

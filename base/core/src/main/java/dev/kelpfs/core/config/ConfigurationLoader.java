@@ -56,8 +56,8 @@ public final class ConfigurationLoader {
                     merge(found, byKey, warnings);
                     files.put(name, found.file());
                 });
-            } catch (ConfigurationException broken) {
-                warnings.add(broken.getMessage() + "; skipping the file");
+            } catch (ConfigurationException e) {
+                warnings.add(e.getMessage() + "; skipping the file");
             }
         }
         return new Configuration(byKey, environment, warnings, files);
@@ -95,8 +95,8 @@ public final class ConfigurationLoader {
             Optional<String> text;
             try {
                 text = files.read(file);
-            } catch (IOException unreadable) {
-                throw new ConfigurationException("cannot read " + file + ": " + unreadable.getMessage(), unreadable);
+            } catch (IOException e) {
+                throw new ConfigurationException("cannot read " + file + ": " + e.getMessage(), e);
             }
             if (text.isPresent()) return Optional.of(new Found(file, parse(file, text.get())));
         }

@@ -53,8 +53,8 @@ public final class DurationText {
         try {
             long whole = nanos.longValueExact();
             return Duration.ofNanos(text.startsWith("-") ? -whole : whole);
-        } catch (ArithmeticException tooLong) {
-            throw new IllegalArgumentException("duration \"" + text + "\" exceeds 292 years", tooLong);
+        } catch (ArithmeticException e) {
+            throw new IllegalArgumentException("duration \"" + text + "\" exceeds 292 years", e);
         }
     }
 

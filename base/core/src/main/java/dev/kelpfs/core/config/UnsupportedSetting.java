@@ -12,7 +12,7 @@ import java.util.Set;
  * @param origin the file and line, or the environment variable
  * @param securityCritical true for a security feature, in which case the process must refuse to start
  */
-public record UnsupportedSetting(String key, String origin, boolean protects) {
+public record UnsupportedSetting(String key, String origin, boolean securityCritical) {
     /**
      * Returns the unsupported settings that are set for the given components ({@code master}, {@code volume},
      * {@code filer}, ...), in declaration order. An empty value or {@code false} counts as unset.
@@ -23,8 +23,8 @@ public record UnsupportedSetting(String key, String origin, boolean protects) {
             if (known.isPattern() || known.status() == Status.READ || !known.isReadBy(components)) continue;
             String value = configuration.text(known.pattern(), "");
             if (value.isEmpty() || value.equalsIgnoreCase("false")) continue;
-            boolean protects = known.status() == Status.REFUSED;
-            found.add(new UnsupportedSetting(known.pattern(), configuration.origin(known.pattern()), protects));
+            boolean securityCritical = known.status() == Status.REFUSED;
+            found.add(new UnsupportedSetting(known.pattern(), configuration.origin(known.pattern()), securityCritical));
         }
         return List.copyOf(found);
     }

@@ -51,12 +51,12 @@ public final class JsonObject {
     }
 
     /** Puts a string unless it is empty. */
-    public JsonObject putIfAny(String name, String text) {
+    public JsonObject putIfPresent(String name, String text) {
         return text.isEmpty() ? this : put(name, text);
     }
 
     /** Puts a number unless it is 0. */
-    public JsonObject putIfAny(String name, long number) {
+    public JsonObject putIfPresent(String name, long number) {
         return number == 0 ? this : put(name, number);
     }
 

@@ -33,7 +33,7 @@ public record ChunkManifest(String name, String mime, long sizeBytes, List<Chunk
         public Optional<FileId> id() {
             try {
                 return Optional.of(FileId.parse(fileId));
-            } catch (IllegalArgumentException noFileId) {
+            } catch (IllegalArgumentException e) {
                 return Optional.empty();
             }
         }
@@ -70,8 +70,8 @@ public record ChunkManifest(String name, String mime, long sizeBytes, List<Chunk
                         .toString())
                 .toList();
         return new JsonObject()
-                .putIfAny("name", name)
-                .putIfAny("mime", mime)
+                .putIfPresent("name", name)
+                .putIfPresent("mime", mime)
                 .put("size", sizeBytes)
                 .raw("chunks", JsonText.array(items))
                 .toString()

@@ -50,10 +50,10 @@ public final class ManifestReader {
     public static ChunkManifest read(InputStream json, LongConsumer memory) throws IOException {
         try (JsonParser parser = JSON.createParser(ObjectReadContext.empty(), new BoundedStream(json))) {
             return manifest(parser, memory);
-        } catch (JacksonIOException unreadable) {
-            throw unreadable.getCause();
-        } catch (JacksonException invalidJson) {
-            throw new MalformedManifestException("the manifest is not valid JSON: " + invalidJson.getOriginalMessage());
+        } catch (JacksonIOException e) {
+            throw e.getCause();
+        } catch (JacksonException e) {
+            throw new MalformedManifestException("the manifest is not valid JSON: " + e.getOriginalMessage());
         }
     }
 
@@ -74,9 +74,9 @@ public final class ManifestReader {
 
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
-            int got = in.read(target, offset, length);
-            if (got > 0) count(got);
-            return got;
+            int bytesRead = in.read(target, offset, length);
+            if (bytesRead > 0) count(bytesRead);
+            return bytesRead;
         }
 
         private void count(int more) throws ManifestTooLargeException {
@@ -107,7 +107,7 @@ public final class ManifestReader {
         ChunkManifest manifest = new ChunkManifest(name, mime, sizeBytes, chunks);
         try {
             manifest.bytes();
-        } catch (ArithmeticException tooLong) {
+        } catch (ArithmeticException e) {
             throw new MalformedManifestException("the total size of the manifest's chunks overflows");
         }
         return manifest;

@@ -32,7 +32,7 @@ record AllowedCommonNames(List<String> allowed, String suffix) {
         return new AllowedCommonNames(names, suffix.strip());
     }
 
-    boolean admits(X509Certificate certificate) {
+    boolean allows(X509Certificate certificate) {
         if (allowed.isEmpty() && suffix.isEmpty()) return true;
         Optional<String> name = commonName(certificate);
         return name.isPresent()
@@ -46,7 +46,7 @@ record AllowedCommonNames(List<String> allowed, String suffix) {
                 if (part.getType().equalsIgnoreCase("CN")) return Optional.of(String.valueOf(part.getValue()));
             }
             return Optional.empty();
-        } catch (InvalidNameException unreadable) {
+        } catch (InvalidNameException e) {
             return Optional.empty();
         }
     }

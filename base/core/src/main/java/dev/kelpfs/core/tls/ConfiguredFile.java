@@ -27,8 +27,8 @@ record ConfiguredFile(String setting, String origin, Path path) {
         Optional<String> text;
         try {
             text = files.read(path);
-        } catch (IOException unreadable) {
-            throw invalid("cannot be read: " + unreadable.getMessage(), unreadable);
+        } catch (IOException e) {
+            throw invalid("cannot be read: " + e.getMessage(), e);
         }
         if (text.isEmpty()) throw invalid("does not exist", null);
         return text.get();

@@ -25,16 +25,16 @@ public final class LazyHttpClient {
     }
 
     public synchronized HttpClient get() {
-        HttpClient known = client;
-        if (known == null) {
-            known = settings.build();
-            client = known;
+        HttpClient current = client;
+        if (current == null) {
+            current = settings.build();
+            client = current;
         }
-        return known;
+        return current;
     }
 
     /** Returns the client if it has been created, so that it can be shut down. */
-    public synchronized Optional<HttpClient> used() {
+    public synchronized Optional<HttpClient> ifCreated() {
         return Optional.ofNullable(client);
     }
 }

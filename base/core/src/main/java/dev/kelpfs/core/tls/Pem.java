@@ -74,8 +74,8 @@ final class Pem {
     private static byte[] bytes(String base64) throws GeneralSecurityException {
         try {
             return Base64.getMimeDecoder().decode(base64.strip());
-        } catch (IllegalArgumentException corrupt) {
-            throw new GeneralSecurityException("corrupt PEM data: " + corrupt.getMessage(), corrupt);
+        } catch (IllegalArgumentException e) {
+            throw new GeneralSecurityException("corrupt PEM data: " + e.getMessage(), e);
         }
     }
 

@@ -35,7 +35,7 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
     }
 
     /** Replaces the trusted CAs for subsequent handshakes. */
-    void replaceBy(X509ExtendedTrustManager changed) {
+    void replaceWith(X509ExtendedTrustManager changed) {
         authorities = changed;
     }
 
@@ -50,22 +50,22 @@ final class ReloadableAuthorities extends X509ExtendedTrustManager {
             store = KeyStore.getInstance("PKCS12");
             try {
                 store.load(null, null);
-            } catch (IOException impossible) {
-                throw new IllegalStateException("cannot initialize an empty key store", impossible);
+            } catch (IOException e) {
+                throw new IllegalStateException("cannot initialize an empty key store", e);
             }
             for (int i = 0; i < certificates.size(); i++) store.setCertificateEntry("ca" + i, certificates.get(i));
         }
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);
-        for (TrustManager made : factory.getTrustManagers()) {
-            if (made instanceof X509ExtendedTrustManager manager) return manager;
+        for (TrustManager candidate : factory.getTrustManagers()) {
+            if (candidate instanceof X509ExtendedTrustManager manager) return manager;
         }
         throw new GeneralSecurityException("this Java runtime has no X.509 trust manager");
     }
 
     private void checkClient(X509Certificate[] chain, String keyType) throws CertificateException {
         authorities.checkClientTrusted(chain, keyType);
-        if (clients.admits(chain[0])) return;
+        if (clients.allows(chain[0])) return;
         String name = AllowedCommonNames.commonName(chain[0]).orElse("none");
         // The logger is created lazily, because client applications may have no logging configured.
         LoggerFactory.getLogger(ReloadableAuthorities.class)

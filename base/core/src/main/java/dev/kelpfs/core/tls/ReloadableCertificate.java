@@ -32,7 +32,7 @@ final class ReloadableCertificate extends X509ExtendedKeyManager {
     }
 
     /** Replaces the certificate for subsequent handshakes. */
-    synchronized void replaceBy(CertificateAndKey identity) {
+    synchronized void replaceWith(CertificateAndKey identity) {
         state = new State(state.number + 1, identity, state.identity);
     }
 

@@ -81,7 +81,7 @@ public final class Tls {
 
     /** Returns the key manager, or empty for a client without a certificate. */
     public Optional<X509ExtendedKeyManager> identity() {
-        return identity.map(known -> known);
+        return identity.map(manager -> manager);
     }
 
     /** Returns the trust manager that verifies the peer, or empty for a server that accepts all clients. */
@@ -104,13 +104,13 @@ public final class Tls {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(
-                    identity.map(known -> new KeyManager[] {known}).orElse(new KeyManager[0]),
-                    trust.map(known -> new TrustManager[] {known}).orElse(new TrustManager[0]),
+                    identity.map(manager -> new KeyManager[] {manager}).orElse(new KeyManager[0]),
+                    trust.map(manager -> new TrustManager[] {manager}).orElse(new TrustManager[0]),
                     null);
             context.getClientSessionContext().setSessionTimeout(SESSION_SECONDS);
             return context;
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime does not support TLS", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime does not support TLS", e);
         }
     }
 
@@ -122,9 +122,9 @@ public final class Tls {
     void refresh() throws ConfigurationException {
         Optional<CertificateAndKey> fresh = identity(origin, files);
         if (trust.isPresent() && trust.get() instanceof ReloadableAuthorities reloadable) {
-            reloadable.replaceBy(authorities(origin, files));
+            reloadable.replaceWith(authorities(origin, files));
         }
-        identity.ifPresent(current -> fresh.ifPresent(current::replaceBy));
+        identity.ifPresent(current -> fresh.ifPresent(current::replaceWith));
     }
 
     private static Optional<CertificateAndKey> identity(Origin origin, TextFileReader files)
@@ -140,8 +140,8 @@ public final class Tls {
             identity = new CertificateAndKey(
                     chain, Pem.privateKey(text, chain.get(0).getPublicKey()));
             matches = identity.matches();
-        } catch (GeneralSecurityException unusable) {
-            throw key.invalid("contains no usable key for " + certificate + ": " + unusable.getMessage(), unusable);
+        } catch (GeneralSecurityException e) {
+            throw key.invalid("contains no usable key for " + certificate + ": " + e.getMessage(), e);
         }
         if (!matches)
             throw key.invalid(
@@ -155,8 +155,8 @@ public final class Tls {
                 origin.authorities.isPresent() ? certificates(origin.authorities.get(), files) : List.of();
         try {
             return ReloadableAuthorities.authorities(certificates);
-        } catch (GeneralSecurityException unusable) {
-            throw new ConfigurationException("cannot use the CA certificates: " + unusable.getMessage(), unusable);
+        } catch (GeneralSecurityException e) {
+            throw new ConfigurationException("cannot use the CA certificates: " + e.getMessage(), e);
         }
     }
 
@@ -164,8 +164,8 @@ public final class Tls {
             throws ConfigurationException {
         try {
             return Pem.certificates(file.text(files));
-        } catch (GeneralSecurityException unusable) {
-            throw file.invalid("cannot be used: " + unusable.getMessage(), unusable);
+        } catch (GeneralSecurityException e) {
+            throw file.invalid("cannot be used: " + e.getMessage(), e);
         }
     }
 }

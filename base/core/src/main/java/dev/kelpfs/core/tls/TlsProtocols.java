@@ -61,7 +61,7 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
 
     private static List<String> cipherSuites(Configuration configuration, boolean newest)
             throws ConfigurationException {
-        List<String> configured = configuration.texts("tls.cipher_suites").stream()
+        List<String> configured = configuration.stringList("tls.cipher_suites").stream()
                 .map(String::strip)
                 .filter(s -> !s.isEmpty())
                 .toList();
@@ -87,8 +87,8 @@ record TlsProtocols(List<String> protocols, List<String> cipherSuites) {
     private static String[] supported() {
         try {
             return SSLContext.getDefault().getSupportedSSLParameters().getCipherSuites();
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("this Java runtime does not support TLS", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("this Java runtime does not support TLS", e);
         }
     }
 }

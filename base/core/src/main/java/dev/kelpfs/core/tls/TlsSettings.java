@@ -147,8 +147,8 @@ public final class TlsSettings {
         for (Tls tls : created) {
             try {
                 tls.refresh();
-            } catch (ConfigurationException broken) {
-                problems.add(String.valueOf(broken.getMessage()));
+            } catch (ConfigurationException e) {
+                problems.add(String.valueOf(e.getMessage()));
             }
         }
         return problems.stream().distinct().toList();

@@ -39,7 +39,7 @@ public final class ClusterKey {
     private record Signed(Keys keys, String token, Instant renewal) {}
 
     private final InstantSource clock;
-    private final TokenKey none;
+    private final TokenKey emptyKey;
     private volatile Keys keys;
     private volatile @Nullable Signed last;
     /** Cache of verified tokens, with the expiry time of each entry. */
@@ -52,8 +52,8 @@ public final class ClusterKey {
      */
     public ClusterKey(String text, InstantSource clock) {
         this.clock = clock;
-        this.none = new TokenKey("", 0, clock);
-        this.keys = new Keys(text, new TokenKey(text, 0, clock), none, Instant.EPOCH);
+        this.emptyKey = new TokenKey("", 0, clock);
+        this.keys = new Keys(text, new TokenKey(text, 0, clock), emptyKey, Instant.EPOCH);
     }
 
     /** Creates a cluster key that uses the system clock, for applications and tools. */
@@ -73,15 +73,15 @@ public final class ClusterKey {
     }
 
     /** Rotates to a new key; the empty string removes the key. */
-    public synchronized void replaceBy(String text) {
+    public synchronized void rotateTo(String text) {
         if (text.equals(keys.text)) return;
         keys = new Keys(text, new TokenKey(text, 0, clock), keys.now, clock.instant());
         verified.clear();
     }
 
     /** Rotates to the current key of another instance. */
-    public void replaceBy(ClusterKey other) {
-        replaceBy(other.keys.text);
+    public void rotateTo(ClusterKey other) {
+        rotateTo(other.keys.text);
     }
 
     /** Returns whether a key is set; if not, calls need no token. */
@@ -107,7 +107,7 @@ public final class ClusterKey {
      * Returns whether a call with this token is allowed: either no key is set, or the token has the {@code grpc}
      * audience and is currently valid.
      */
-    public boolean admits(String token) {
+    public boolean accepts(String token) {
         Keys current = keys;
         if (!current.now.isSet()) return true;
         if (token.isEmpty()) return false;

@@ -47,8 +47,8 @@ public final class TokenClaims {
             if (parser.nextToken() != null)
                 throw new IllegalArgumentException("trailing data after the JSON object in a token");
             return new TokenClaims(values);
-        } catch (JacksonException malformed) {
-            throw new IllegalArgumentException("malformed JSON in a token", malformed);
+        } catch (JacksonException e) {
+            throw new IllegalArgumentException("malformed JSON in a token", e);
         }
     }
 
@@ -73,8 +73,8 @@ public final class TokenClaims {
     }
 
     /** Returns a numeric claim, or {@code defaultValue} if it is absent. */
-    public double number(String name, double otherwise) {
-        return values.get(name) instanceof Double ? (Double) values.get(name) : otherwise;
+    public double number(String name, double defaultValue) {
+        return values.get(name) instanceof Double ? (Double) values.get(name) : defaultValue;
     }
 
     /** Returns the strings in an array claim, or an empty list if it is absent. */

@@ -54,7 +54,7 @@ public final class TokenKey {
     }
 
     /** Rotates to a new key; the empty string removes the key. */
-    public void replaceBy(String key, int validSeconds) {
+    public void rotateTo(String key, int validSeconds) {
         secret = secret(key, validSeconds);
     }
 
@@ -93,10 +93,10 @@ public final class TokenKey {
      * @param fileIdText volume, comma, key and cookie, optionally followed by {@code _N} and an extension
      * @return the empty string if there is no key or the text is not a file id
      */
-    public String signVerbatim(String written) {
-        if (!isSet() || written.isEmpty()) return "";
-        int dot = written.indexOf('.');
-        String fileId = dot < 0 ? written : written.substring(0, dot);
+    public String signVerbatim(String fileIdText) {
+        if (!isSet() || fileIdText.isEmpty()) return "";
+        int dot = fileIdText.indexOf('.');
+        String fileId = dot < 0 ? fileIdText : fileIdText.substring(0, dot);
         int underscore = fileId.lastIndexOf('_');
         String first = underscore < 0 ? fileId : fileId.substring(0, underscore);
         try {
@@ -105,7 +105,7 @@ public final class TokenKey {
                     FileId.parse(fileId).key().bits()
                             - FileId.parse(first).key().bits()
                             + 1);
-        } catch (IllegalArgumentException noFileId) {
+        } catch (IllegalArgumentException e) {
             return "";
         }
     }
@@ -120,9 +120,9 @@ public final class TokenKey {
         return signClaims("\"aud\":\"" + audience + "\"", lifetime);
     }
 
-    private String sign(String fileId, String more, Duration lifetime) {
+    private String sign(String fileId, String extraClaims, Duration lifetime) {
         // File ids consist of digits, a comma and hex digits, so they need no escaping.
-        return signClaims("\"fid\":\"" + fileId + "\"" + more, lifetime);
+        return signClaims("\"fid\":\"" + fileId + "\"" + extraClaims, lifetime);
     }
 
     private String signClaims(String claims, Duration lifetime) {
@@ -139,8 +139,8 @@ public final class TokenKey {
      * Returns whether access to a file is allowed: either no key is set, or the token is correctly signed, currently
      * valid, and issued for exactly this file id.
      */
-    public boolean admits(String token, String fileId) {
-        return admits(token, fileId, 0);
+    public boolean accepts(String token, String fileId) {
+        return accepts(token, fileId, 0);
     }
 
     /**
@@ -149,7 +149,7 @@ public final class TokenKey {
      *
      * @param delta the id's {@code _delta} suffix, or 0 if none
      */
-    public boolean admits(String token, String fileId, long delta) {
+    public boolean accepts(String token, String fileId, long delta) {
         return !isSet()
                 || claims(token)
                         .filter(claims ->
@@ -175,7 +175,7 @@ public final class TokenKey {
             if (!MessageDigest.isEqual(expected, decode(token.substring(second + 1)))) return Optional.empty();
             return Optional.of(TokenClaims.parse(decode(token.substring(first + 1, second))))
                     .filter(claims -> claims.areValidAt(clock.instant()));
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
@@ -185,8 +185,8 @@ public final class TokenKey {
             Mac mac = Mac.getInstance(algorithm);
             mac.init(new SecretKeySpec(key, algorithm));
             return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime does not support " + algorithm, missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime does not support " + algorithm, e);
         }
     }
 

@@ -143,7 +143,7 @@ class ConfigurationTest {
                     .isEqualTo(Duration.ofSeconds(2));
             assertThat(configuration.integer("volume.disk.io.min.samples", 0)).isEqualTo(10);
             assertThat(configuration.number("volume.disk.io.recovery.coef", 0)).isEqualTo(0.5);
-            assertThat(configuration.texts("maintenance.erasure_coding.preferred_tags"))
+            assertThat(configuration.stringList("maintenance.erasure_coding.preferred_tags"))
                     .containsExactly("fast", "ssd");
             assertThat(configuration.integer("volume.disk.io.max.stat.failures", 5))
                     .isEqualTo(5);

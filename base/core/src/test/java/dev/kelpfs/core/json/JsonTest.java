@@ -17,8 +17,8 @@ class JsonTest {
     void preservesFieldOrder() {
         String json = JsonObject.of(object -> object.put("b", "<a>")
                 .put("a", 1)
-                .putIfAny("c", "")
-                .putIfAny("d", 0)
+                .putIfPresent("c", "")
+                .putIfPresent("d", 0)
                 .put("e", true)
                 .raw("f", JsonText.array(List.of("1", "2"))));
         assertThat(json).isEqualTo("{\"b\":\"\\u003ca\\u003e\",\"a\":1,\"e\":true,\"f\":[1,2]}");

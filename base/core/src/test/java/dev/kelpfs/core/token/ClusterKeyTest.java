@@ -18,23 +18,23 @@ class ClusterKeyTest {
         ClusterKey server = key("secret");
         ClusterKey caller = key("secret");
         for (int minute = 0; minute < 60; minute++) {
-            assertThat(server.admits(caller.token())).as("minute %d", minute).isTrue();
+            assertThat(server.accepts(caller.token())).as("minute %d", minute).isTrue();
             now = now.plus(Duration.ofMinutes(1));
         }
-        assertThat(server.admits(key("other").token())).isFalse();
-        assertThat(server.admits("")).isFalse();
-        assertThat(server.admits("a.b.c")).isFalse();
+        assertThat(server.accepts(key("other").token())).isFalse();
+        assertThat(server.accepts("")).isFalse();
+        assertThat(server.accepts("a.b.c")).isFalse();
         assertThat(key("").token()).isEmpty();
-        assertThat(key("").admits("")).isTrue();
+        assertThat(key("").accepts("")).isTrue();
     }
 
     @Test
     void tokenExpires() {
         ClusterKey server = key("secret");
         String token = key("secret").token();
-        assertThat(server.admits(token)).isTrue();
+        assertThat(server.accepts(token)).isTrue();
         now = now.plus(Duration.ofMinutes(11));
-        assertThat(server.admits(token))
+        assertThat(server.accepts(token))
                 .as("even though it was accepted before")
                 .isFalse();
     }
@@ -43,22 +43,22 @@ class ClusterKeyTest {
     @Test
     void fileAndRpcTokensAreNotInterchangeable() {
         TokenKey files = new TokenKey("secret", 10, () -> now);
-        assertThat(key("secret").admits(files.sign("3,01637037d6"))).isFalse();
-        assertThat(files.admits(key("secret").token(), "3,01637037d6")).isFalse();
+        assertThat(key("secret").accepts(files.sign("3,01637037d6"))).isFalse();
+        assertThat(files.accepts(key("secret").token(), "3,01637037d6")).isFalse();
     }
 
     @Test
     void staggeredKeyRotationCausesNoRejections() {
         ClusterKey early = key("old");
         ClusterKey late = key("old");
-        early.replaceBy("new");
+        early.rotateTo("new");
         for (int minute = 0; minute < 20; minute++) {
-            if (minute == 4) late.replaceBy("new");
-            assertThat(late.admits(early.token())).as("minute %d", minute).isTrue();
-            assertThat(early.admits(late.token())).as("minute %d", minute).isTrue();
+            if (minute == 4) late.rotateTo("new");
+            assertThat(late.accepts(early.token())).as("minute %d", minute).isTrue();
+            assertThat(early.accepts(late.token())).as("minute %d", minute).isTrue();
             now = now.plus(Duration.ofMinutes(1));
         }
-        assertThat(early.admits(key("old").token())).as("after the rotation").isFalse();
+        assertThat(early.accepts(key("old").token())).as("after the rotation").isFalse();
     }
 
     @Test

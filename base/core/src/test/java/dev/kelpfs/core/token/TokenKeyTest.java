@@ -36,32 +36,32 @@ class TokenKeyTest {
     @Test
     void acceptsOwnTokenUntilExpiryOrKeyChange() {
         String token = key.sign(FID);
-        assertThat(key.admits(token, FID)).isTrue();
-        assertThat(key.admits(token, "3,02637037d6")).isFalse();
+        assertThat(key.accepts(token, FID)).isTrue();
+        assertThat(key.accepts(token, "3,02637037d6")).isFalse();
         clock.set(NOW.plusSeconds(10));
-        assertThat(key.admits(token, FID)).isFalse();
-        assertThat(key.admits(key.sign(FID, Duration.ofMinutes(1)), FID)).isTrue();
+        assertThat(key.accepts(token, FID)).isFalse();
+        assertThat(key.accepts(key.sign(FID, Duration.ofMinutes(1)), FID)).isTrue();
         clock.set(NOW);
-        key.replaceBy("other", 10);
-        assertThat(key.admits(token, FID)).isFalse();
+        key.rotateTo("other", 10);
+        assertThat(key.accepts(token, FID)).isFalse();
     }
 
     @Test
     void writtenIdTokenDoesNotCoverLaterIds() {
-        assertThat(key.admits(key.signVerbatim(FID + ".jpg"), FID, 0)).isTrue();
-        assertThat(key.admits(key.signVerbatim(FID), FID, 1)).isFalse();
-        assertThat(key.admits(key.signVerbatim(FID + "_2.jpg"), FID, 2)).isTrue();
-        assertThat(key.admits(key.signVerbatim(FID + "_2"), FID, 3)).isFalse();
+        assertThat(key.accepts(key.signVerbatim(FID + ".jpg"), FID, 0)).isTrue();
+        assertThat(key.accepts(key.signVerbatim(FID), FID, 1)).isFalse();
+        assertThat(key.accepts(key.signVerbatim(FID + "_2.jpg"), FID, 2)).isTrue();
+        assertThat(key.accepts(key.signVerbatim(FID + "_2"), FID, 3)).isFalse();
         assertThat(key.signVerbatim("3,nonsense") + key.signVerbatim("") + key.signVerbatim(FID + "\"_1"))
                 .isEmpty();
     }
 
     @Test
     void emptyKeyDisablesSigningAndChecks() {
-        key.replaceBy("", 10);
+        key.rotateTo("", 10);
         assertThat(key.isSet()).isFalse();
         assertThat(key.sign(FID)).isEmpty();
-        assertThat(key.admits("", FID)).isTrue();
+        assertThat(key.accepts("", FID)).isTrue();
         assertThat(key.claims("")).isEmpty();
     }
 
@@ -74,36 +74,36 @@ class TokenKeyTest {
                 "secret",
                 "{\"exp\":1700000001,\"more\":{\"fid\":\"x\"},\"fid\":\"" + FID
                         + "\",\"allowed_methods\":[\"GET\",7,[\"x\"],\"PUT\"],\"nbf\":null}");
-        assertThat(key.admits(token, FID)).isTrue();
+        assertThat(key.accepts(token, FID)).isTrue();
         assertThat(key.claims(token).orElseThrow().texts("allowed_methods")).containsExactly("GET", "PUT");
         assertThat(key.claims(token).orElseThrow().texts("fid")).isEmpty();
         clock.set(NOW.plusSeconds(1));
-        assertThat(key.admits(token, FID)).as("expired").isFalse();
+        assertThat(key.accepts(token, FID)).as("expired").isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "a", "a.b", "a.b.c", "a.b.c.d", "!!.??.--"})
     void rejectsGarbage(String token) {
-        assertThat(key.admits(token, FID)).isFalse();
+        assertThat(key.accepts(token, FID)).isFalse();
     }
 
     @Test
     void rejectsWrongKeyAlgorithmOrTime() throws Exception {
         String claims = "{\"fid\":\"" + FID + "\"}";
-        assertThat(key.admits(token("HS256", "HmacSHA256", "other", claims), FID))
+        assertThat(key.accepts(token("HS256", "HmacSHA256", "other", claims), FID))
                 .isFalse();
-        assertThat(key.admits(token("none", "HmacSHA256", "secret", claims), FID))
+        assertThat(key.accepts(token("none", "HmacSHA256", "secret", claims), FID))
                 .isFalse();
-        assertThat(key.admits(token("HS256", "HmacSHA256", "secret", claims + "{}"), FID))
+        assertThat(key.accepts(token("HS256", "HmacSHA256", "secret", claims + "{}"), FID))
                 .isFalse();
-        assertThat(key.admits(token("HS256", "HmacSHA256", "secret", "{\"fid\":\"" + FID), FID))
+        assertThat(key.accepts(token("HS256", "HmacSHA256", "secret", "{\"fid\":\"" + FID), FID))
                 .isFalse();
-        assertThat(key.admits(token("HS256", "HmacSHA256", "secret", "[\"" + FID + "\"]"), FID))
+        assertThat(key.accepts(token("HS256", "HmacSHA256", "secret", "[\"" + FID + "\"]"), FID))
                 .isFalse();
         String early = token("HS256", "HmacSHA256", "secret", "{\"fid\":\"" + FID + "\",\"nbf\":1700000100}");
-        assertThat(key.admits(early, FID)).isFalse();
+        assertThat(key.accepts(early, FID)).isFalse();
         String textTime = token("HS256", "HmacSHA256", "secret", "{\"fid\":\"" + FID + "\",\"exp\":\"never\"}");
-        assertThat(key.admits(textTime, FID)).isFalse();
+        assertThat(key.accepts(textTime, FID)).isFalse();
     }
 
     private static String token(String algorithm, String macName, String key, String claims) throws Exception {

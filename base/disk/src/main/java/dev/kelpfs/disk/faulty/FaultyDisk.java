@@ -38,10 +38,10 @@ public final class FaultyDisk implements Disk {
     private final FaultPlan plan;
 
     @GuardedBy("this")
-    private final Map<Path, FileHistory> names = new HashMap<>();
+    private final Map<Path, FileHistory> filesByPath = new HashMap<>();
 
     @GuardedBy("this")
-    private final Map<Path, FileHistory> durableNames = new HashMap<>();
+    private final Map<Path, FileHistory> durableFilesByPath = new HashMap<>();
 
     @GuardedBy("this")
     private final List<NameChange> unsyncedNameChanges = new ArrayList<>();
@@ -71,8 +71,8 @@ public final class FaultyDisk implements Disk {
         this.plan = plan;
         live.snapshot().forEach((path, bytes) -> {
             FileHistory file = new FileHistory(bytes);
-            names.put(path, file);
-            durableNames.put(path, file);
+            filesByPath.put(path, file);
+            durableFilesByPath.put(path, file);
         });
     }
 
@@ -88,7 +88,7 @@ public final class FaultyDisk implements Disk {
 
     /** Returns the disk as it would be after a process crash without power loss: all writes are preserved. */
     public synchronized MemoryDisk afterProcessDeath() {
-        return diskWith(names, FileHistory::current);
+        return diskWith(filesByPath, FileHistory::current);
     }
 
     /**
@@ -101,29 +101,30 @@ public final class FaultyDisk implements Disk {
         TornWrite write = torn;
         if (write == null) throw new IllegalStateException("the process did not crash at the start of a write");
         byte[] done = Arrays.copyOf(write.bytes(), doneBytes);
-        return diskWith(names, file -> file == write.file() ? file.currentWith(write.offset(), done) : file.current());
+        return diskWith(
+                filesByPath, file -> file == write.file() ? file.currentWith(write.offset(), done) : file.current());
     }
 
     /** Returns the disk as a restarted process would find it if power were lost now. */
     public synchronized MemoryDisk afterPowerLoss(PowerLossChoices losses) {
-        Map<Path, FileHistory> left = new HashMap<>(durableNames);
+        Map<Path, FileHistory> survivors = new HashMap<>(durableFilesByPath);
         for (NameChange change : unsyncedNameChanges) {
-            if (losses.choose(2) == 0) apply(change, left);
+            if (losses.choose(2) == 0) apply(change, survivors);
         }
-        return diskWith(left, file -> file.after(losses));
+        return diskWith(survivors, file -> file.after(losses));
     }
 
-    private MemoryDisk diskWith(Map<Path, FileHistory> left, Function<FileHistory, byte[]> content) {
+    private MemoryDisk diskWith(Map<Path, FileHistory> survivors, Function<FileHistory, byte[]> content) {
         Set<Path> directories = new HashSet<>(live.directories());
         Map<Path, byte[]> contents = new TreeMap<>();
-        for (Path path : left.keySet())
+        for (Path path : survivors.keySet())
             directories.add(path.getParent()); // a surviving file needs its parent directory
         // Sort by name so that the same choices produce the same disk.
-        new TreeMap<>(left).forEach((path, file) -> contents.put(path, content.apply(file)));
+        new TreeMap<>(survivors).forEach((path, file) -> contents.put(path, content.apply(file)));
         try {
             return MemoryDisk.of(InstantSource.fixed(Instant.EPOCH), CAPACITY_BYTES, directories, contents);
-        } catch (IOException impossible) {
-            throw new IllegalStateException("the memory disk rejected regular files", impossible);
+        } catch (IOException e) {
+            throw new IllegalStateException("the memory disk rejected regular files", e);
         }
     }
 
@@ -131,7 +132,7 @@ public final class FaultyDisk implements Disk {
     public synchronized DiskFile open(Path path, Open mode) throws IOException {
         checkAlive();
         Path name = clean(path);
-        boolean creates = !names.containsKey(name) && (mode == Open.CREATE || mode == Open.CREATE_NEW);
+        boolean creates = !filesByPath.containsKey(name) && (mode == Open.CREATE || mode == Open.CREATE_NEW);
         if (creates) inject(DiskCall.Kind.CREATE, path, 0);
         DiskFile file = live.open(path, mode);
         if (creates) {
@@ -140,7 +141,7 @@ public final class FaultyDisk implements Disk {
         }
         @SuppressWarnings(
                 "NullAway") // a file created directly on the underlying disk has no history, but can still be read
-        DiskFile faulty = new FaultyFile(this, path, file, names.get(name));
+        DiskFile faulty = new FaultyFile(this, path, file, filesByPath.get(name));
         return faulty;
     }
 
@@ -170,7 +171,7 @@ public final class FaultyDisk implements Disk {
     public synchronized void rename(Path from, Path to) throws IOException {
         inject(DiskCall.Kind.RENAME, to, 0);
         live.rename(from, to);
-        FileHistory file = Objects.requireNonNull(names.get(clean(from)));
+        FileHistory file = Objects.requireNonNull(filesByPath.get(clean(from)));
         changeName(new NameChange.Renamed(clean(from), clean(to), file));
     }
 
@@ -201,7 +202,7 @@ public final class FaultyDisk implements Disk {
             durable.add(change);
         }
         for (NameChange change : unsyncedNameChanges) {
-            if (durable.contains(change)) apply(change, durableNames);
+            if (durable.contains(change)) apply(change, durableFilesByPath);
         }
         unsyncedNameChanges.removeIf(durable::contains);
     }
@@ -234,8 +235,8 @@ public final class FaultyDisk implements Disk {
         checkAlive();
         DiskLock lock = live.lock(path, owner);
         Path name = clean(path);
-        if (!names.containsKey(name)) changeName(new NameChange.Linked(name, new FileHistory(new byte[0])));
-        FileHistory file = Objects.requireNonNull(names.get(name));
+        if (!filesByPath.containsKey(name)) changeName(new NameChange.Linked(name, new FileHistory(new byte[0])));
+        FileHistory file = Objects.requireNonNull(filesByPath.get(name));
         file.truncated(0);
         file.wrote(0, (owner + "\n").getBytes(StandardCharsets.UTF_8));
         return lock;
@@ -288,9 +289,9 @@ public final class FaultyDisk implements Disk {
         Fault fault;
         try {
             fault = inject(DiskCall.Kind.SYNC, path, 0);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             history.syncFailed();
-            throw failed;
+            throw e;
         }
         file.sync();
         if (!(fault instanceof Fault.Lie)) history.synced();
@@ -302,7 +303,7 @@ public final class FaultyDisk implements Disk {
 
     @GuardedBy("this")
     private void changeName(NameChange change) {
-        apply(change, names);
+        apply(change, filesByPath);
         unsyncedNameChanges.add(change);
     }
 

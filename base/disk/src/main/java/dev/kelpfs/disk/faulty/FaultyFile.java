@@ -39,9 +39,9 @@ final class FaultyFile implements DiskFile {
         boolean wasAlive = !disk.hasCrashed();
         try {
             disk.inject(DiskCall.Kind.WRITE, path, bytes.length, done -> write(bytes, done, offset));
-        } catch (CrashedException crash) {
+        } catch (CrashedException e) {
             if (wasAlive) disk.recordCrash(history, offset, bytes);
-            throw crash;
+            throw e;
         }
         write(bytes, bytes.length, offset);
     }
@@ -49,10 +49,10 @@ final class FaultyFile implements DiskFile {
     private void write(byte[] bytes, int count, long offset) throws IOException {
         try {
             live.write(ByteBuffer.wrap(bytes, 0, count), offset);
-        } catch (DiskFullException full) {
+        } catch (DiskFullException e) {
             long grown = Math.clamp(live.size() - offset, 0, count);
             remember(offset, Arrays.copyOf(bytes, (int) grown));
-            throw full;
+            throw e;
         }
         remember(offset, Arrays.copyOf(bytes, count));
     }

@@ -36,27 +36,27 @@ final class FileHistory {
     }
 
     private byte[] durable;
-    private List<Step> since = new ArrayList<>();
+    private List<Step> changes = new ArrayList<>();
 
     FileHistory(byte[] durable) {
         this.durable = durable;
     }
 
     void wrote(long offset, byte[] bytes) {
-        if (bytes.length > 0) since.add(new Step(new Change.Write(offset, bytes), State.PENDING));
+        if (bytes.length > 0) changes.add(new Step(new Change.Write(offset, bytes), State.PENDING));
     }
 
     void truncated(long size) {
-        since.add(new Step(new Change.Truncate(size), State.PENDING));
+        changes.add(new Step(new Change.Truncate(size), State.PENDING));
     }
 
     void synced() {
         settlePending(State.DURABLE);
         int leading = 0;
-        while (leading < since.size() && since.get(leading).state() == State.DURABLE) {
-            durable = applied(durable, since.get(leading++).change());
+        while (leading < changes.size() && changes.get(leading).state() == State.DURABLE) {
+            durable = applied(durable, changes.get(leading++).change());
         }
-        since.subList(0, leading).clear();
+        changes.subList(0, leading).clear();
     }
 
     void syncFailed() {
@@ -64,7 +64,7 @@ final class FileHistory {
     }
 
     private void settlePending(State state) {
-        since.replaceAll(step -> step.state() == State.PENDING ? new Step(step.change(), state) : step);
+        changes.replaceAll(step -> step.state() == State.PENDING ? new Step(step.change(), state) : step);
     }
 
     /** Returns the content as seen through the page cache. */
@@ -90,15 +90,15 @@ final class FileHistory {
 
     private static byte[] remainder(byte[] content, Change.Write write, PowerLossChoices losses) {
         int end = (int) write.offset() + write.bytes().length;
-        int wholeOutcomes = end > content.length ? 3 : 2;
+        int untornOutcomes = end > content.length ? 3 : 2;
         boolean tearable = write.bytes().length > 1;
         int pages = pages(write);
-        int choice = losses.choose(wholeOutcomes + (tearable ? 1 : 0) + (pages > 1 ? 1 : 0));
+        int choice = losses.choose(untornOutcomes + (tearable ? 1 : 0) + (pages > 1 ? 1 : 0));
         if (choice == 0) return applied(content, write);
         if (choice == 1) return content;
         // The length is persisted separately from the content, so the file may be extended with zeros.
-        if (choice < wholeOutcomes) return Arrays.copyOf(content, end);
-        if (choice == wholeOutcomes) return withBytes(content, write, 0, losses.tear(write.bytes().length));
+        if (choice < untornOutcomes) return Arrays.copyOf(content, end);
+        if (choice == untornOutcomes) return withBytes(content, write, 0, losses.tear(write.bytes().length));
         return withSomePages(content, write, pages, losses);
     }
 
@@ -121,7 +121,7 @@ final class FileHistory {
 
     private byte[] replay(Outcome outcome) {
         byte[] content = durable;
-        for (Step step : since) content = outcome.of(content, step);
+        for (Step step : changes) content = outcome.of(content, step);
         return content;
     }
 

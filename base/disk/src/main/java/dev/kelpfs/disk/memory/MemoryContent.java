@@ -99,7 +99,7 @@ final class MemoryContent {
     @GuardedBy("this")
     private void take(long bytes) throws DiskFullException {
         if (!isLinked || bytes <= allocatedBytes) return;
-        space.take(path, bytes - allocatedBytes);
+        space.allocate(path, bytes - allocatedBytes);
         allocatedBytes = bytes;
     }
 

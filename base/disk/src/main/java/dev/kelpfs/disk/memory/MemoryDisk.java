@@ -73,7 +73,7 @@ public final class MemoryDisk implements Disk {
             Path name = clean(each.getKey());
             synchronized (disk) {
                 disk.checkParent(name);
-                disk.space.take(name, each.getValue().length);
+                disk.space.allocate(name, each.getValue().length);
                 disk.files.put(name, new MemoryContent(name, each.getValue(), disk.space, clock));
             }
         }
@@ -204,7 +204,7 @@ public final class MemoryDisk implements Disk {
     @Override
     public DiskSpace space(Path path) throws IOException {
         if (!exists(path)) throw new NoSuchFileException(path.toString());
-        return space.now();
+        return space.snapshot();
     }
 
     @Override

@@ -16,7 +16,7 @@ final class MemorySpace {
         this.capacityBytes = capacityBytes;
     }
 
-    synchronized void take(Path path, long bytes) throws DiskFullException {
+    synchronized void allocate(Path path, long bytes) throws DiskFullException {
         if (bytes > capacityBytes - usedBytes) throw new DiskFullException(path);
         usedBytes += bytes;
     }
@@ -29,7 +29,7 @@ final class MemorySpace {
         return capacityBytes - usedBytes;
     }
 
-    synchronized DiskSpace now() {
+    synchronized DiskSpace snapshot() {
         return new DiskSpace(capacityBytes, capacityBytes - usedBytes);
     }
 }

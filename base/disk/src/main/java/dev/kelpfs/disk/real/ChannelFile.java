@@ -106,21 +106,22 @@ final class ChannelFile implements DiskFile {
     public long size() throws IOException {
         try {
             return channel.size();
-        } catch (IOException failed) {
-            throw translate(failed, "size of");
+        } catch (IOException e) {
+            throw translate(e, "size of");
         }
     }
 
     @Override
     public void truncate(long size) throws IOException {
         checkWritable();
-        long now = size();
-        if (size < 0 || size > now)
-            throw new IllegalArgumentException("cannot truncate " + path + " from " + now + " to " + size + " bytes");
+        long currentSize = size();
+        if (size < 0 || size > currentSize)
+            throw new IllegalArgumentException(
+                    "cannot truncate " + path + " from " + currentSize + " to " + size + " bytes");
         try {
             channel.truncate(size);
-        } catch (IOException failed) {
-            throw translate(failed, "truncate");
+        } catch (IOException e) {
+            throw translate(e, "truncate");
         }
     }
 
@@ -132,8 +133,8 @@ final class ChannelFile implements DiskFile {
     private void force(boolean metadata) throws IOException {
         try {
             channel.force(metadata);
-        } catch (IOException failed) {
-            throw translate(failed, "sync");
+        } catch (IOException e) {
+            throw translate(e, "sync");
         }
     }
 
@@ -146,12 +147,12 @@ final class ChannelFile implements DiskFile {
     private int resultOf(Future<Integer> result, String operation) throws IOException {
         try {
             return result.get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof IOException io) throw translate(io, operation);
-            throw new IllegalStateException("file channel for " + path + " failed", failed.getCause());
-        } catch (InterruptedException impossible) {
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException io) throw translate(io, operation);
+            throw new IllegalStateException("file channel for " + path + " failed", e.getCause());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException(operation + " " + path + " was interrupted", impossible);
+            throw new IOException(operation + " " + path + " was interrupted", e);
         }
     }
 

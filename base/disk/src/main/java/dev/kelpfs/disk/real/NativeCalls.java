@@ -107,24 +107,24 @@ final class NativeCalls {
     static int open(ScratchMemory scratch, long path, int flags, int mode) {
         try {
             return (int) (long) linked(OPEN).invokeExact(scratch.errno, path, (long) flags, (long) mode, 0L, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
     static int close(ScratchMemory scratch, int fd) {
         try {
             return (int) (long) linked(CLOSE).invokeExact(scratch.errno, (long) fd, 0L, 0L, 0L, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
     static long pread(ScratchMemory scratch, int fd, long address, long bytes, long offset) {
         try {
             return (long) linked(PREAD).invokeExact(scratch.errno, (long) fd, address, bytes, offset, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
@@ -137,8 +137,8 @@ final class NativeCalls {
         try {
             return (long) linked(PREADV2)
                     .invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), 1L, offset, RWF_NOWAIT);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
@@ -149,16 +149,16 @@ final class NativeCalls {
         try {
             return (long) linked(SENDFILE)
                     .invokeExact(scratch.errno, (long) socket, (long) fd, scratch.vectorAddress(), bytes, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
     static long pwrite(ScratchMemory scratch, int fd, long address, long bytes, long offset) {
         try {
             return (long) linked(PWRITE).invokeExact(scratch.errno, (long) fd, address, bytes, offset, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
@@ -167,40 +167,40 @@ final class NativeCalls {
         try {
             return (long) linked(PWRITEV)
                     .invokeExact(scratch.errno, (long) fd, scratch.vectorAddress(), (long) count, offset, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
     static long size(ScratchMemory scratch, int fd) {
         try {
             return (long) linked(LSEEK).invokeExact(scratch.errno, (long) fd, 0L, SEEK_END, 0L, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
     static int ftruncate(ScratchMemory scratch, int fd, long size) {
         try {
             return (int) (long) linked(FTRUNCATE).invokeExact(scratch.errno, (long) fd, size, 0L, 0L, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
     static int fdatasync(ScratchMemory scratch, int fd) {
         try {
             return (int) (long) linked(FDATASYNC).invokeExact(scratch.errno, (long) fd, 0L, 0L, 0L, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
     static int fsync(ScratchMemory scratch, int fd) {
         try {
             return (int) (long) linked(FSYNC).invokeExact(scratch.errno, (long) fd, 0L, 0L, 0L, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
@@ -209,8 +209,8 @@ final class NativeCalls {
         if (FALLOCATE == null) return 0;
         try {
             return (int) (long) FALLOCATE.invokeExact(scratch.errno, (long) fd, FALLOC_FL_KEEP_SIZE, 0L, bytes, 0L);
-        } catch (Throwable impossible) {
-            throw bug(impossible);
+        } catch (Throwable e) {
+            throw bug(e);
         }
     }
 
@@ -224,7 +224,7 @@ final class NativeCalls {
             return symbol.isEmpty()
                     ? null
                     : linker.downcallHandle(symbol.get(), FIVE_WORDS, Linker.Option.captureCallState("errno"));
-        } catch (IllegalCallerException | UnsupportedOperationException | IllegalArgumentException unsupported) {
+        } catch (IllegalCallerException | UnsupportedOperationException | IllegalArgumentException e) {
             return null;
         }
     }

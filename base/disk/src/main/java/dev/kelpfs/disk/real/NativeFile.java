@@ -42,7 +42,7 @@ final class NativeFile implements DiskFile {
     private volatile @Nullable NowaitReadSupport readNow;
 
     /** Number of calls in progress, combined with the {@link #CLOSED} bit. */
-    private final AtomicInteger uses = new AtomicInteger();
+    private final AtomicInteger activeCalls = new AtomicInteger();
 
     private NativeFile(Path path, int fd, boolean writable, Supplier<NowaitReadSupport> readNowSupport) {
         this.path = path;
@@ -82,7 +82,7 @@ final class NativeFile implements DiskFile {
 
     private static int descriptor(Path path, int flags) throws IOException {
         byte[] name = path.toAbsolutePath().toString().getBytes(FILE_NAME_CHARSET);
-        ScratchMemory scratch = ScratchMemory.take();
+        ScratchMemory scratch = ScratchMemory.acquire();
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment text = arena.allocate(name.length + 1L); // zero-filled, so the name is NUL-terminated
             MemorySegment.copy(name, 0, text, ValueLayout.JAVA_BYTE, 0, name.length);
@@ -106,16 +106,16 @@ final class NativeFile implements DiskFile {
         ScratchMemory scratch = begin();
         try {
             if (!target.hasRemaining()) return 0;
-            ByteBuffer direct = target.isDirect() ? target : scratch.carrier();
-            int wanted = Math.min(target.remaining(), direct.remaining());
-            int got = pread(scratch, direct, wanted, offset);
-            if (got == 0) return END_OF_FILE;
+            ByteBuffer direct = target.isDirect() ? target : scratch.stagingBuffer();
+            int requested = Math.min(target.remaining(), direct.remaining());
+            int bytesRead = pread(scratch, direct, requested, offset);
+            if (bytesRead == 0) return END_OF_FILE;
             if (direct == target) {
-                target.position(target.position() + got);
+                target.position(target.position() + bytesRead);
             } else {
-                target.put(direct.limit(got));
+                target.put(direct.limit(bytesRead));
             }
-            return got;
+            return bytesRead;
         } finally {
             end(scratch);
         }
@@ -124,8 +124,8 @@ final class NativeFile implements DiskFile {
     private int pread(ScratchMemory scratch, ByteBuffer direct, int bytes, long offset) throws IOException {
         try {
             while (true) {
-                long got = NativeCalls.pread(scratch, fd, address(direct), bytes, offset);
-                if (got >= 0) return (int) got;
+                long bytesRead = NativeCalls.pread(scratch, fd, address(direct), bytes, offset);
+                if (bytesRead >= 0) return (int) bytesRead;
                 retryIfInterrupted(scratch, "read at offset " + offset + " of");
             }
         } finally {
@@ -146,12 +146,12 @@ final class NativeFile implements DiskFile {
                 readNow = support;
             }
             if (!support.supported()) return WOULD_BLOCK;
-            int got = (int) NativeCalls.preadNow(scratch, fd, address(target), target.remaining(), offset);
-            if (got > 0) {
-                target.position(target.position() + got);
-                return got;
+            int bytesRead = (int) NativeCalls.preadNow(scratch, fd, address(target), target.remaining(), offset);
+            if (bytesRead > 0) {
+                target.position(target.position() + bytesRead);
+                return bytesRead;
             }
-            if (got == 0) return END_OF_FILE;
+            if (bytesRead == 0) return END_OF_FILE;
             int error = scratch.error();
             switch (error) {
                 case NativeCalls.EAGAIN, NativeCalls.EINTR -> {}
@@ -201,10 +201,10 @@ final class NativeFile implements DiskFile {
         checkOffset(offset);
         ScratchMemory scratch = beginWriting();
         try {
-            if (fitsCarrier(sources)) {
-                ByteBuffer carrier = scratch.carrier();
-                for (ByteBuffer source : sources) carrier.put(source);
-                writeAll(scratch, carrier.flip(), offset);
+            if (fitsStagingBuffer(sources)) {
+                ByteBuffer staging = scratch.stagingBuffer();
+                for (ByteBuffer source : sources) staging.put(source);
+                writeAll(scratch, staging.flip(), offset);
             } else if (sources.length == 1 && sources[0].isDirect()) {
                 writeAll(scratch, sources[0], offset);
             } else {
@@ -218,14 +218,14 @@ final class NativeFile implements DiskFile {
 
     // The kernel cannot read heap buffers, so a small write that includes a heap buffer is copied to the staging buffer
     // and issued as a single system call.
-    private static boolean fitsCarrier(ByteBuffer[] sources) {
+    private static boolean fitsStagingBuffer(ByteBuffer[] sources) {
         long total = 0;
         boolean heap = false;
         for (ByteBuffer source : sources) {
             total += source.remaining();
             heap |= !source.isDirect();
         }
-        return heap && total <= ScratchMemory.CARRIER_BYTES;
+        return heap && total <= ScratchMemory.STAGING_BYTES;
     }
 
     private void gather(ScratchMemory scratch, ByteBuffer[] sources, long offset) throws IOException {
@@ -236,10 +236,10 @@ final class NativeFile implements DiskFile {
             if (!source.hasRemaining()) {
                 first++;
             } else if (!source.isDirect()) {
-                ByteBuffer carrier = scratch.carrier();
-                int bytes = Math.min(carrier.remaining(), source.remaining());
-                carrier.put(source.slice(source.position(), bytes));
-                writeAll(scratch, carrier.flip(), at);
+                ByteBuffer staging = scratch.stagingBuffer();
+                int bytes = Math.min(staging.remaining(), source.remaining());
+                staging.put(source.slice(source.position(), bytes));
+                writeAll(scratch, staging.flip(), at);
                 source.position(source.position() + bytes);
                 at += bytes;
             } else {
@@ -258,11 +258,11 @@ final class NativeFile implements DiskFile {
             retryIfInterrupted(scratch, "write at offset " + offset + " of");
             return 0;
         }
-        long left = written;
-        for (int i = first; left > 0; i++) {
-            int bytes = (int) Math.min(left, sources[i].remaining());
+        long remaining = written;
+        for (int i = first; remaining > 0; i++) {
+            int bytes = (int) Math.min(remaining, sources[i].remaining());
             sources[i].position(sources[i].position() + bytes);
-            left -= bytes;
+            remaining -= bytes;
         }
         return written;
     }
@@ -315,10 +315,10 @@ final class NativeFile implements DiskFile {
     public void truncate(long size) throws IOException {
         ScratchMemory scratch = beginWriting();
         try {
-            long now = size(scratch);
-            if (size < 0 || size > now) {
+            long currentSize = size(scratch);
+            if (size < 0 || size > currentSize) {
                 throw new IllegalArgumentException(
-                        "cannot truncate " + path + " from " + now + " to " + size + " bytes");
+                        "cannot truncate " + path + " from " + currentSize + " to " + size + " bytes");
             }
             while (NativeCalls.ftruncate(scratch, fd, size) < 0) retryIfInterrupted(scratch, "truncate");
         } finally {
@@ -338,9 +338,9 @@ final class NativeFile implements DiskFile {
 
     @Override
     public void close() throws IOException {
-        if (uses.getAndUpdate(calls -> calls | CLOSED) != 0)
+        if (activeCalls.getAndUpdate(calls -> calls | CLOSED) != 0)
             return; // the last active call closes the descriptor
-        ScratchMemory scratch = ScratchMemory.take();
+        ScratchMemory scratch = ScratchMemory.acquire();
         try {
             releaseDescriptor(scratch);
         } finally {
@@ -357,11 +357,11 @@ final class NativeFile implements DiskFile {
 
     /** Begins a call, keeping the descriptor open until {@link #end}. */
     private ScratchMemory begin() throws ClosedChannelException {
-        ScratchMemory scratch = ScratchMemory.take();
-        int calls = uses.get();
+        ScratchMemory scratch = ScratchMemory.acquire();
+        int calls = activeCalls.get();
         while (calls >= 0) {
-            if (uses.compareAndSet(calls, calls + 1)) return scratch;
-            calls = uses.get();
+            if (activeCalls.compareAndSet(calls, calls + 1)) return scratch;
+            calls = activeCalls.get();
         }
         scratch.release();
         throw new ClosedChannelException();
@@ -376,7 +376,7 @@ final class NativeFile implements DiskFile {
 
     private void end(ScratchMemory scratch) throws IOException {
         try {
-            if (uses.decrementAndGet() == CLOSED) releaseDescriptor(scratch);
+            if (activeCalls.decrementAndGet() == CLOSED) releaseDescriptor(scratch);
         } finally {
             scratch.release();
         }
@@ -387,8 +387,7 @@ final class NativeFile implements DiskFile {
     }
 
     private static void checkArguments(ByteBuffer target, long offset) {
-        if (target.isReadOnly())
-            throw new ReadOnlyBufferException(); // the kernel ignores the read-only flag
+        if (target.isReadOnly()) throw new ReadOnlyBufferException(); // the kernel ignores the read-only flag
         checkOffset(offset);
     }
 

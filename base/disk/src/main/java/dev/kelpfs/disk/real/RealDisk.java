@@ -82,7 +82,7 @@ public final class RealDisk implements Disk {
         Object device;
         try {
             device = Files.getAttribute(existing == null ? path : existing, "unix:dev");
-        } catch (UnsupportedOperationException | IllegalArgumentException | IOException unknown) {
+        } catch (UnsupportedOperationException | IllegalArgumentException | IOException e) {
             device = "unknown";
         }
         return readNowByDevice.computeIfAbsent(device, _ -> new NowaitReadSupport(NativeCalls.hasReadNow()));
@@ -99,7 +99,7 @@ public final class RealDisk implements Disk {
         try {
             Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
             return Optional.of(key == null ? path : key);
-        } catch (IOException missing) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }
@@ -113,8 +113,8 @@ public final class RealDisk implements Disk {
     public List<String> list(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
-        } catch (UncheckedIOException failed) {
-            throw failed.getCause();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
@@ -135,10 +135,9 @@ public final class RealDisk implements Disk {
             throw new FileAlreadyExistsException(to.toString(), null, "exists and is a directory");
         try {
             Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        } catch (AtomicMoveNotSupportedException crossDevice) {
+        } catch (AtomicMoveNotSupportedException e) {
             throw new IOException(
-                    "cannot atomically rename " + from + " to " + to + ": they are on different file systems",
-                    crossDevice);
+                    "cannot atomically rename " + from + " to " + to + ": they are on different file systems", e);
         }
     }
 
@@ -202,16 +201,16 @@ public final class RealDisk implements Disk {
     public void createPrivateDirectory(Path directory) throws IOException {
         boolean isNew = !Files.exists(directory);
         createDirectories(directory);
-        PosixFileAttributeView owners = Files.getFileAttributeView(directory, PosixFileAttributeView.class);
-        if (isNew && owners != null) owners.setPermissions(PosixFilePermissions.fromString("rwx------"));
+        PosixFileAttributeView view = Files.getFileAttributeView(directory, PosixFileAttributeView.class);
+        if (isNew && view != null) view.setPermissions(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Override
     public void setPermissions(Path path, int mode) throws IOException {
-        PosixFileAttributeView owners = Files.getFileAttributeView(path, PosixFileAttributeView.class);
-        if (owners == null) return;
+        PosixFileAttributeView view = Files.getFileAttributeView(path, PosixFileAttributeView.class);
+        if (view == null) return;
         // The enum constants are in bit order, starting with owner read.
-        owners.setPermissions(Arrays.stream(PosixFilePermission.values())
+        view.setPermissions(Arrays.stream(PosixFilePermission.values())
                 .filter(each -> (mode & 0400 >> each.ordinal()) != 0)
                 .collect(Collectors.toSet()));
     }
@@ -220,7 +219,7 @@ public final class RealDisk implements Disk {
     public boolean isSocket(Path path) {
         try {
             return ((int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & FILE_TYPE) == SOCKET;
-        } catch (UnsupportedOperationException | IllegalArgumentException | IOException unknown) {
+        } catch (UnsupportedOperationException | IllegalArgumentException | IOException e) {
             return false;
         }
     }

@@ -48,13 +48,13 @@ final class RealLock implements DiskLock {
             file.truncate(0);
             file.write(ByteBuffer.wrap(text, 0, Math.min(text.length, MAX_OWNER_BYTES)), 0);
             return new RealLock(key, file);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             try {
                 if (file != null) file.close();
             } finally {
                 HELD_LOCKS.remove(key);
             }
-            throw failed;
+            throw e;
         }
     }
 
@@ -62,7 +62,7 @@ final class RealLock implements DiskLock {
     private static Object keyOf(Path path) throws IOException {
         try {
             Files.createFile(path, OwnerOnly.attributes(path));
-        } catch (FileAlreadyExistsException exists) {
+        } catch (FileAlreadyExistsException e) {
             // The file already exists, so no descriptor was opened.
         }
         Object key = Files.readAttributes(path, BasicFileAttributes.class).fileKey();

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Native memory that a system call needs besides the caller's buffer: errno, the iovec, and a staging area for heap
- * buffers. Owned by one caller between {@link #take} and {@link #release}. Instances are pooled in slots rather than
+ * buffers. Owned by one caller between {@link #acquire} and {@link #release}. Instances are pooled in slots rather than
  * thread locals, because callers may be short-lived virtual threads.
  */
 final class ScratchMemory {
@@ -18,7 +18,7 @@ final class ScratchMemory {
     static final int MAX_RANGES = 64;
 
     /** Size of the staging buffer, and thus the maximum number of heap bytes copied per call. */
-    static final int CARRIER_BYTES = 64 * 1024;
+    static final int STAGING_BYTES = 64 * 1024;
 
     private static final int RANGE_BYTES = 2 * Long.BYTES;
     private static final int SLOTS = 64;
@@ -31,7 +31,7 @@ final class ScratchMemory {
     final MemorySegment errno;
     private final MemorySegment vector;
     private final long vectorAddress;
-    private @Nullable ByteBuffer carrier;
+    private @Nullable ByteBuffer stagingBuffer;
 
     private ScratchMemory() {
         MemorySegment block =
@@ -41,7 +41,7 @@ final class ScratchMemory {
         vectorAddress = vector.address();
     }
 
-    static ScratchMemory take() {
+    static ScratchMemory acquire() {
         int slot = slot();
         for (int i = 0; i < PROBES; i++) {
             ScratchMemory pooled = FREE.getAndSet(slot + i & (SLOTS - 1), null);
@@ -73,11 +73,11 @@ final class ScratchMemory {
     }
 
     /** Returns the direct staging buffer, cleared and ready for use. */
-    ByteBuffer carrier() {
-        ByteBuffer buffer = carrier;
+    ByteBuffer stagingBuffer() {
+        ByteBuffer buffer = stagingBuffer;
         if (buffer == null) {
-            buffer = ByteBuffer.allocateDirect(CARRIER_BYTES);
-            carrier = buffer;
+            buffer = ByteBuffer.allocateDirect(STAGING_BYTES);
+            stagingBuffer = buffer;
         }
         return buffer.clear();
     }

@@ -14,8 +14,8 @@ final class LockHolderProcess {
         try {
             RealDisk.create()
                     .lock(Path.of(args[0]), "taker " + ProcessHandle.current().pid());
-        } catch (LockHeldException held) {
-            System.out.println(held.getMessage());
+        } catch (LockHeldException e) {
+            System.out.println(e.getMessage());
             System.exit(EXIT_LOCK_HELD);
         }
         System.out.println("locked");

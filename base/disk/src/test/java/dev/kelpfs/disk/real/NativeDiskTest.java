@@ -40,7 +40,7 @@ class NativeDiskTest extends RealDiskContract {
         byte[] content = new Seed(11).bytes(3 * PAGE_BYTES + 5);
         Files.write(root.resolve("file"), content);
         Path target = Files.createFile(root.resolve("target"));
-        ScratchMemory scratch = ScratchMemory.take();
+        ScratchMemory scratch = ScratchMemory.acquire();
         try (DiskFile file = disk.open(root.resolve("file"), Open.READ);
                 Arena arena = Arena.ofConfined()) {
             int descriptor = NativeCalls.open(

@@ -37,10 +37,10 @@ final class PageCache {
             int closed = (int) CLOSE.invokeExact(fd);
             if (fd < 0 || error != 0 || closed != 0)
                 throw new AssertionError("failed to evict " + path + " from the page cache");
-        } catch (Error failed) {
-            throw failed;
-        } catch (Throwable failed) {
-            throw new AssertionError(failed);
+        } catch (Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new AssertionError(e);
         }
     }
 

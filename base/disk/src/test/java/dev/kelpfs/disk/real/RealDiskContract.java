@@ -114,7 +114,7 @@ abstract class RealDiskContract extends DiskContract {
                 while (!stop.get()) {
                     try {
                         file.read(buffer(content.length, true), 0);
-                    } catch (IOException wrong) {
+                    } catch (IOException e) {
                         failed.set(true);
                     }
                     reading.countDown();
@@ -186,7 +186,7 @@ abstract class RealDiskContract extends DiskContract {
                                     if (i == 2) assertThat(own.size()).isEqualTo(64);
                                     working.countDown();
                                 }
-                            } catch (ClosedChannelException closed) {
+                            } catch (ClosedChannelException e) {
                                 return null;
                             }
                         }))
@@ -322,7 +322,7 @@ abstract class RealDiskContract extends DiskContract {
     private static String target(Path descriptor) {
         try {
             return Files.readSymbolicLink(descriptor).toString();
-        } catch (IOException closedMeanwhile) {
+        } catch (IOException e) {
             return "";
         }
     }

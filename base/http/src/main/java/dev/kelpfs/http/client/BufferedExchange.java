@@ -12,14 +12,14 @@ import java.util.function.Consumer;
 final class BufferedExchange extends PeerExchange {
     static final int MAX_BYTES = 64 << 10;
 
-    private final Consumer<PeerOutcome> then;
+    private final Consumer<PeerOutcome> callback;
     private int status;
     private HttpHeaders headers = EmptyHttpHeaders.INSTANCE;
     private byte[] body = new byte[0];
 
-    BufferedExchange(PeerRequest request, Consumer<PeerOutcome> then) {
+    BufferedExchange(PeerRequest request, Consumer<PeerOutcome> callback) {
         super(request);
-        this.then = then;
+        this.callback = callback;
     }
 
     @Override
@@ -55,11 +55,11 @@ final class BufferedExchange extends PeerExchange {
 
     @Override
     void end() {
-        then.accept(new PeerOutcome.Responded(status, headers, body));
+        callback.accept(new PeerOutcome.Responded(status, headers, body));
     }
 
     @Override
     void fail(PeerFailure kind, String reason) {
-        then.accept(new PeerOutcome.Failed(kind, reason));
+        callback.accept(new PeerOutcome.Failed(kind, reason));
     }
 }

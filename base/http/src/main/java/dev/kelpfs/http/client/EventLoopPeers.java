@@ -76,15 +76,15 @@ final class EventLoopPeers {
      *
      * @return whether it was sent
      */
-    boolean sendMessage(String peer, Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
+    boolean sendMessage(String peer, Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback callback) {
         if (closed) return false;
-        PeerMessages known = messages.get(peer);
-        if (known == null) {
-            known = new PeerMessages(connector(peer), peer, protocol);
-            messages.put(peer, known);
+        PeerMessages peerMessages = messages.get(peer);
+        if (peerMessages == null) {
+            peerMessages = new PeerMessages(connector(peer), peer, protocol);
+            messages.put(peer, peerMessages);
         }
         if (!idleCheckScheduled) scheduleIdleCheck();
-        return known.sendMessage(message, timeout, then);
+        return peerMessages.sendMessage(message, timeout, callback);
     }
 
     private void scheduleIdleCheck() {

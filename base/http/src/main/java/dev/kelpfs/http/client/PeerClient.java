@@ -54,8 +54,8 @@ public final class PeerClient implements AutoCloseable {
      * @param callback called once with the outcome, on an event loop; must not block. The request's buffers may be
      *     released once it is called
      */
-    public void send(PeerRequest request, Consumer<PeerOutcome> then) {
-        start(new BufferedExchange(request, then));
+    public void send(PeerRequest request, Consumer<PeerOutcome> callback) {
+        start(new BufferedExchange(request, callback));
     }
 
     /**
@@ -68,9 +68,10 @@ public final class PeerClient implements AutoCloseable {
      * @return false if nothing was sent and the caller must fall back to an HTTP request: the peer does not support
      *     messages or has not yet confirmed support, the peer is backlogged, or the calling thread is not an event loop
      */
-    public boolean sendMessage(String peer, Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
+    public boolean sendMessage(
+            String peer, Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback callback) {
         for (EventLoopPeers loop : loops) {
-            if (loop.isCurrent()) return loop.sendMessage(peer, message, timeout, then);
+            if (loop.isCurrent()) return loop.sendMessage(peer, message, timeout, callback);
         }
         return false;
     }
@@ -91,7 +92,7 @@ public final class PeerClient implements AutoCloseable {
         EventLoopPeers loop = loop();
         try {
             loop.run(() -> loop.start(exchange));
-        } catch (RejectedExecutionException stopped) {
+        } catch (RejectedExecutionException e) {
             exchange.fail(PeerFailure.BROKEN, "this server has stopped");
         }
     }
@@ -116,13 +117,13 @@ public final class PeerClient implements AutoCloseable {
                     loop.close();
                     closed.countDown();
                 });
-            } catch (RejectedExecutionException stopped) {
+            } catch (RejectedExecutionException e) {
                 closed.countDown();
             }
         }
         try {
             closed.await(CLOSE_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -124,15 +124,15 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
         return exchange != null && nextPiece < exchange.request().body().size();
     }
 
-    void reading(boolean wanted) {
-        channel.config().setAutoRead(wanted);
+    void setAutoRead(boolean enabled) {
+        channel.config().setAutoRead(enabled);
     }
 
     /** Resumes reading once the exchange's reader has buffer space again. */
     void resumeReading(PeerExchange reader) {
         if (exchange != reader) return;
         lastProgressNanos = ticker.nanos();
-        reading(true);
+        setAutoRead(true);
     }
 
     /** Closes the connection if it is still carrying the abandoned exchange. */
@@ -217,9 +217,9 @@ final class PeerConnection extends ChannelInboundHandlerAdapter {
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         // Other failures, such as a reset, are handled by channelInactive, which follows.
-        Throwable known = cause.getCause() instanceof SSLException error ? error : cause;
-        if (exchange != null && (known != cause || !(cause instanceof IOException)))
-            fail(PeerFailure.BROKEN, "failed: " + known);
+        Throwable rootCause = cause.getCause() instanceof SSLException error ? error : cause;
+        if (exchange != null && (rootCause != cause || !(cause instanceof IOException)))
+            fail(PeerFailure.BROKEN, "failed: " + rootCause);
         channel.close();
     }
 

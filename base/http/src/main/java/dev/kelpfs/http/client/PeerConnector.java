@@ -81,7 +81,7 @@ final class PeerConnector {
             try {
                 for (InetAddress address : InetAddress.getAllByName(host))
                     found.add(new InetSocketAddress(address, port));
-            } catch (UnknownHostException unknown) {
+            } catch (UnknownHostException e) {
                 failure = peer + ": cannot resolve host \"" + host + "\"";
             }
             String reason = failure;
@@ -90,7 +90,7 @@ final class PeerConnector {
                     if (found.isEmpty()) onFailure.accept(PeerFailure.REFUSED, reason);
                     else connect(found, 0, onConnected, onFailure);
                 });
-            } catch (RejectedExecutionException stopping) {
+            } catch (RejectedExecutionException e) {
                 // The event loop has terminated, so no caller is waiting.
             }
         });
@@ -145,7 +145,7 @@ final class PeerConnector {
         try {
             int port = Integer.parseInt(digits);
             return port > MAX_PORT ? 0 : port;
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             return 0;
         }
     }
@@ -153,8 +153,8 @@ final class PeerConnector {
     private static InetAddress address(byte[] literal) {
         try {
             return InetAddress.getByAddress(literal);
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("an IP address must have 4 or 16 bytes", impossible);
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("an IP address must have 4 or 16 bytes", e);
         }
     }
 }

@@ -22,7 +22,7 @@ final class PeerMessageChannel extends MessageChannel {
     private long usedAtNanos;
     private boolean stalled;
 
-    private record PendingMessage(PeerResponseCallback then, long sinceNanos, Duration timeout) {}
+    private record PendingMessage(PeerResponseCallback callback, long sinceNanos, Duration timeout) {}
 
     /**
      * Creates the channel.
@@ -41,7 +41,7 @@ final class PeerMessageChannel extends MessageChannel {
      *
      * @return whether it was sent
      */
-    boolean sendMessage(Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
+    boolean sendMessage(Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback callback) {
         if (stalled
                 || pending.size() >= MAX_PENDING
                 || !channel().isActive()
@@ -49,7 +49,7 @@ final class PeerMessageChannel extends MessageChannel {
         int id = ++lastId;
         send(id, message);
         usedAtNanos = ticker.nanos();
-        pending.put(id, new PendingMessage(then, usedAtNanos, timeout));
+        pending.put(id, new PendingMessage(callback, usedAtNanos, timeout));
         return true;
     }
 
@@ -57,7 +57,7 @@ final class PeerMessageChannel extends MessageChannel {
     protected void received(int id, ByteBuf content) {
         PendingMessage waiting = pending.remove(id);
         // Responses that arrive after the timeout are dropped.
-        if (waiting != null) waiting.then.responded(content);
+        if (waiting != null) waiting.callback.responded(content);
     }
 
     /** Checks the timeouts, failing overdue messages or closing an idle connection. */
@@ -67,17 +67,17 @@ final class PeerMessageChannel extends MessageChannel {
                 channel().close();
             return;
         }
-        List<PendingMessage> late = new ArrayList<>();
+        List<PendingMessage> timedOut = new ArrayList<>();
         pending.entrySet().removeIf(entry -> {
             PendingMessage waiting = entry.getValue();
             boolean expired = ticker.since(waiting.sinceNanos).compareTo(waiting.timeout) > 0;
-            if (expired) late.add(waiting);
+            if (expired) timedOut.add(waiting);
             return expired;
         });
         // Stop accepting new messages, but keep waiting for those that have not timed out yet.
-        if (!late.isEmpty()) stalled = true;
-        for (PendingMessage waiting : late) {
-            waiting.then.failed(
+        if (!timedOut.isEmpty()) stalled = true;
+        for (PendingMessage waiting : timedOut) {
+            waiting.callback.failed(
                     PeerFailure.TIMEOUT, peer + " did not respond within " + waiting.timeout.toMillis() / 1e3 + " s");
         }
     }
@@ -89,9 +89,9 @@ final class PeerMessageChannel extends MessageChannel {
     @Override
     protected void closed() {
         onClosed.run();
-        List<PendingMessage> left = new ArrayList<>(pending.values());
+        List<PendingMessage> outstanding = new ArrayList<>(pending.values());
         pending.clear();
-        for (PendingMessage waiting : left)
-            waiting.then.failed(PeerFailure.BROKEN, peer + " closed the connection without responding");
+        for (PendingMessage waiting : outstanding)
+            waiting.callback.failed(PeerFailure.BROKEN, peer + " closed the connection without responding");
     }
 }

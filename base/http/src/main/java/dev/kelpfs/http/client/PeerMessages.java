@@ -47,8 +47,8 @@ final class PeerMessages {
      *
      * @return whether it was sent
      */
-    boolean sendMessage(Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback then) {
-        if (messageChannel != null) return messageChannel.sendMessage(message, timeout, then);
+    boolean sendMessage(Consumer<ByteBuf> message, Duration timeout, PeerResponseCallback callback) {
+        if (messageChannel != null) return messageChannel.sendMessage(message, timeout, callback);
         boolean due = retryDelay.isZero() || ticker.since(backoffStartNanos).compareTo(retryDelay) > 0;
         if (!opening && !closed && due) open();
         return false;

@@ -21,7 +21,7 @@ final class PeerPool {
 
     private final PeerConnector connector;
     private final Deque<PeerConnection> idle = new ArrayDeque<>();
-    private final Set<PeerConnection> all = new LinkedHashSet<>();
+    private final Set<PeerConnection> connections = new LinkedHashSet<>();
     private final Deque<QueuedExchange> waiting = new ArrayDeque<>();
     private int connecting;
     private boolean closed;
@@ -61,7 +61,7 @@ final class PeerPool {
     }
 
     private void connectIfNeeded() {
-        if (closed || connecting >= waiting.size() || all.size() + connecting >= MAX_CONNECTIONS) return;
+        if (closed || connecting >= waiting.size() || connections.size() + connecting >= MAX_CONNECTIONS) return;
         connecting++;
         connector.connect(this::connected, this::connectFailed);
     }
@@ -70,7 +70,7 @@ final class PeerPool {
         connecting--;
         PeerConnection connection = new PeerConnection(this, channel, connector.ticker());
         if (closed) channel.close();
-        all.add(connection);
+        connections.add(connection);
         channel.pipeline().addLast(connection);
         connection.ready();
     }
@@ -81,14 +81,14 @@ final class PeerPool {
      */
     private void connectFailed(PeerFailure kind, String reason) {
         connecting--;
-        if (!all.isEmpty()) {
+        if (!connections.isEmpty()) {
             QueuedExchange first = waiting.pollFirst();
             if (first != null) first.exchange.fail(kind, reason);
             return;
         }
         List<QueuedExchange> unserved = new ArrayList<>(waiting);
         waiting.clear();
-        unserved.forEach(one -> one.exchange.fail(kind, reason));
+        unserved.forEach(entry -> entry.exchange.fail(kind, reason));
     }
 
     /** Called when a connection is free for the next exchange. */
@@ -100,7 +100,7 @@ final class PeerPool {
 
     /** Called when a connection is closed. */
     void connectionClosed(PeerConnection connection) {
-        all.remove(connection);
+        connections.remove(connection);
         idle.remove(connection);
         connectIfNeeded();
     }
@@ -111,7 +111,7 @@ final class PeerPool {
      * @return whether any connections or exchanges remain to be checked
      */
     boolean checkIdle() {
-        for (PeerConnection connection : List.copyOf(all)) connection.checkTimeouts(IDLE_TIMEOUT);
+        for (PeerConnection connection : List.copyOf(connections)) connection.checkTimeouts(IDLE_TIMEOUT);
         while (!waiting.isEmpty()) {
             QueuedExchange first = waiting.peekFirst();
             Duration timeout = first.exchange.request().timeout();
@@ -122,14 +122,14 @@ final class PeerPool {
                     "no connection to " + first.exchange.request().peer() + " became available within "
                             + timeout.toMillis() / 1e3 + " s");
         }
-        return !all.isEmpty() || !waiting.isEmpty() || connecting > 0;
+        return !connections.isEmpty() || !waiting.isEmpty() || connecting > 0;
     }
 
     void close() {
         closed = true;
-        List<QueuedExchange> left = new ArrayList<>(waiting);
+        List<QueuedExchange> queued = new ArrayList<>(waiting);
         waiting.clear();
-        left.forEach(one -> one.exchange.fail(PeerFailure.BROKEN, "this server is shutting down"));
-        List.copyOf(all).forEach(PeerConnection::close);
+        queued.forEach(entry -> entry.exchange.fail(PeerFailure.BROKEN, "this server is shutting down"));
+        List.copyOf(connections).forEach(PeerConnection::close);
     }
 }

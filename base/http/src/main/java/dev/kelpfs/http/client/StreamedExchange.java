@@ -34,11 +34,11 @@ final class StreamedExchange extends PeerExchange {
             PeerResponse head = response.get();
             taken = true;
             return head;
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof PeerException known) {
-                throw new PeerException(known.kind(), String.valueOf(known.getMessage()));
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof PeerException peerError) {
+                throw new PeerException(peerError.kind(), String.valueOf(peerError.getMessage()));
             }
-            throw new IllegalStateException("a request failed with an unexpected error", failed.getCause());
+            throw new IllegalStateException("a request failed with an unexpected error", e.getCause());
         } finally {
             // If the caller was interrupted, nothing will read the response, so close it when it arrives.
             if (!taken)
@@ -71,7 +71,7 @@ final class StreamedExchange extends PeerExchange {
         }
         full = !queue.offer(piece);
         PeerConnection peerConnection = connection;
-        if (full && peerConnection != null) peerConnection.reading(false);
+        if (full && peerConnection != null) peerConnection.setAutoRead(false);
         return "";
     }
 

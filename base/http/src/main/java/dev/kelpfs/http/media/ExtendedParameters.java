@@ -37,8 +37,9 @@ final class ExtendedParameters {
         String[] parts = value.split("'", 3);
         if (parts.length != 3) return Optional.empty();
         boolean latin = parts[0].equalsIgnoreCase("iso-8859-1");
-        boolean known = latin || parts[0].equalsIgnoreCase("utf-8") || parts[0].equalsIgnoreCase("us-ascii");
-        return known ? unescape(parts[2], latin) : Optional.empty();
+        boolean isSupportedCharset =
+                latin || parts[0].equalsIgnoreCase("utf-8") || parts[0].equalsIgnoreCase("us-ascii");
+        return isSupportedCharset ? unescape(parts[2], latin) : Optional.empty();
     }
 
     private static String join(String name, Map<String, String> raw) {

@@ -43,8 +43,8 @@ public record Boundary(String text) {
         MediaType type;
         try {
             type = MediaType.parse(contentType);
-        } catch (MalformedMediaTypeException malformed) {
-            throw new MultipartException("malformed Content-Type: " + malformed.getMessage());
+        } catch (MalformedMediaTypeException e) {
+            throw new MultipartException("malformed Content-Type: " + e.getMessage());
         }
         if (!type.type().equals("multipart/form-data")) {
             throw new MultipartException("expected Content-Type multipart/form-data, got " + type.type());
@@ -53,8 +53,8 @@ public record Boundary(String text) {
                 .orElseThrow(() -> new MultipartException("no multipart boundary param in Content-Type"));
         try {
             return new Boundary(boundary);
-        } catch (IllegalArgumentException unusable) {
-            throw new MultipartException(String.valueOf(unusable.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new MultipartException(String.valueOf(e.getMessage()));
         }
     }
 }

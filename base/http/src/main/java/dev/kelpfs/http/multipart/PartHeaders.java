@@ -73,7 +73,7 @@ public final class PartHeaders {
         if (text.isEmpty()) return Optional.empty();
         try {
             return Optional.of(MediaType.parse(text.get()));
-        } catch (MalformedMediaTypeException unreadable) {
+        } catch (MalformedMediaTypeException e) {
             // Treat a part with a malformed disposition as unnamed.
             return Optional.empty();
         }

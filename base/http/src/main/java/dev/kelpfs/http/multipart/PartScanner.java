@@ -144,12 +144,12 @@ final class PartScanner {
 
     private PartHeaders headers() throws IOException {
         Map<String, String> fields = new HashMap<>();
-        int left = limits.maxHeaderBytes();
+        int remainingBytes = limits.maxHeaderBytes();
         String name = "";
         while (true) {
-            String line = line(left);
+            String line = line(remainingBytes);
             if (line.isEmpty()) return new PartHeaders(fields);
-            left -= line.length() + 1;
+            remainingBytes -= line.length() + 1;
             if (line.charAt(0) == ' ' || line.charAt(0) == '\t') {
                 String folded = fields.get(name);
                 if (folded != null) fields.put(name, folded + " " + line.strip());

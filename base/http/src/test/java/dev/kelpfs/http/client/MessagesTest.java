@@ -242,7 +242,7 @@ class MessagesTest {
                                     + "\r\n\r\n")
                             .getBytes(StandardCharsets.US_ASCII));
                     peer.serve(in, out);
-                } catch (IOException gone) {
+                } catch (IOException e) {
                     if (listener.isClosed()) return;
                 }
             }

@@ -168,7 +168,7 @@ class PeerClientTest {
                                 .write(("HTTP/1.1 200 OK\r\nContent-Length: 1\r\n\r\n" + i)
                                         .getBytes(StandardCharsets.US_ASCII));
                         if (i == 0) readHead(socket);
-                    } catch (IOException gone) {
+                    } catch (IOException e) {
                         return;
                     }
                 }
@@ -243,8 +243,8 @@ class PeerClientTest {
                     socket.getOutputStream()
                             .write("HTTP/1.1 200 OK\r\nContent-Length: 1000\r\n\r\nabc"
                                     .getBytes(StandardCharsets.US_ASCII));
-                } catch (IOException gone) {
-                    assertThat(gone).hasMessage("closed");
+                } catch (IOException e) {
+                    assertThat(e).hasMessage("closed");
                 }
             });
             try (PeerResponse response = client.open(to(listener.getLocalPort(), HttpMethod.GET, "/x"))) {
@@ -262,8 +262,8 @@ class PeerClientTest {
                 try (Socket socket = listener.accept()) {
                     readHead(socket);
                     socket.getOutputStream().write("hello there, stranger\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
-                } catch (IOException gone) {
-                    assertThat(gone).hasMessage("closed");
+                } catch (IOException e) {
+                    assertThat(e).hasMessage("closed");
                 }
             });
             assertThat(send(to(listener.getLocalPort(), HttpMethod.GET, "/x")))

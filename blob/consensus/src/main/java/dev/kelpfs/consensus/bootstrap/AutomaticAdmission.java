@@ -64,7 +64,7 @@ public final class AutomaticAdmission {
      * @param newcomerPeers the masters in the new master's {@code -peers}
      * @return a response that contains the rejection reason, or an empty response if the master is now a member
      */
-    public JoinResponse admit(RaftLog log, MasterMember newcomer, List<ServerAddress> itsPeers) {
+    public JoinResponse admit(RaftLog log, MasterMember newcomer, List<ServerAddress> newcomerPeers) {
         if (!(log.leadership() instanceof Leadership.Leading))
             return reject("this master is not the leader; send the request to the leader");
         if (!lock.tryLock()) return reject("another master is being added; waiting for that change to finish");
@@ -75,7 +75,7 @@ public final class AutomaticAdmission {
             Optional<MasterMember> predecessor = before.stream()
                     .filter(member -> member.address().isSameServer(newcomer.address()))
                     .findFirst();
-            if (predecessor.isEmpty() && !isAllowed(log, newcomer.address(), itsPeers))
+            if (predecessor.isEmpty() && !isAllowed(log, newcomer.address(), newcomerPeers))
                 return rejectUntilAdded(log, newcomer.address());
             predecessor.ifPresent(after::remove);
             after.add(newcomer);
@@ -94,20 +94,20 @@ public final class AutomaticAdmission {
             }
             loggedRejections.remove(newcomer.address().http());
             return JoinResponse.getDefaultInstance();
-        } catch (IOException failed) {
-            LOG.warn("Failed to add master {}: {}", newcomer, failed.getMessage());
-            return reject("membership change failed: " + failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("Failed to add master {}: {}", newcomer, e.getMessage());
+            return reject("membership change failed: " + e.getMessage());
         } finally {
             lock.unlock();
         }
     }
 
-    private boolean isAllowed(RaftLog log, ServerAddress newcomer, List<ServerAddress> itsPeers) {
+    private boolean isAllowed(RaftLog log, ServerAddress newcomer, List<ServerAddress> newcomerPeers) {
         List<ServerAddress> members =
                 log.members().stream().map(MasterMember::address).toList();
-        boolean named = peers.stream().anyMatch(newcomer::isSameServer)
-                || (peers.size() == 1 && listsWholeCluster(newcomer, itsPeers, members));
-        return (named && !log.read(state -> state.isRemoved(newcomer))) || allowed.contains(newcomer.http());
+        boolean isListed = peers.stream().anyMatch(newcomer::isSameServer)
+                || (peers.size() == 1 && listsWholeCluster(newcomer, newcomerPeers, members));
+        return (isListed && !log.read(state -> state.isRemoved(newcomer))) || allowed.contains(newcomer.http());
     }
 
     /**
@@ -116,10 +116,10 @@ public final class AutomaticAdmission {
      * @param newcomerPeers the masters in the new master's {@code -peers}
      */
     public static boolean listsWholeCluster(
-            ServerAddress newcomer, List<ServerAddress> itsPeers, List<ServerAddress> members) {
-        return itsPeers.size() >= MIN_MASTERS
-                && itsPeers.stream().anyMatch(newcomer::isSameServer)
-                && members.stream().allMatch(member -> itsPeers.stream().anyMatch(member::isSameServer));
+            ServerAddress newcomer, List<ServerAddress> newcomerPeers, List<ServerAddress> members) {
+        return newcomerPeers.size() >= MIN_MASTERS
+                && newcomerPeers.stream().anyMatch(newcomer::isSameServer)
+                && members.stream().allMatch(member -> newcomerPeers.stream().anyMatch(member::isSameServer));
     }
 
     private JoinResponse rejectUntilAdded(RaftLog log, ServerAddress newcomer) {

@@ -103,17 +103,19 @@ public final class BootstrapDecision {
         record Propose() implements Step {}
 
         /** Withdraw this master's endorsement, which is no longer valid, and poll again immediately. */
-        record Drop(String reason) implements Step {}
+        record WithdrawEndorsement(String reason) implements Step {}
 
         /**
          * Create a cluster from these members, all of which endorsed this attempt.
          *
          * @param clusterId the cluster id, or empty to generate one
          */
-        record Found(UUID group, List<MasterMember> members, String clusterId, long seaweedVolumeId) implements Step {}
+        record CreateCluster(UUID group, List<MasterMember> members, String clusterId, long seaweedVolumeId)
+                implements Step {}
 
         /** Join the cluster as a founding member. */
-        record Belong(UUID group, List<MasterMember> members, String clusterId, long seaweedVolumeId) implements Step {}
+        record JoinAsFounder(UUID group, List<MasterMember> members, String clusterId, long seaweedVolumeId)
+                implements Step {}
 
         /** Request that a standalone master convert to a multi-master cluster, then poll again. */
         record RequestExpansion(ServerAddress single) implements Step {}
@@ -174,7 +176,7 @@ public final class BootstrapDecision {
     private static Step join(
             MasterStatus self, Map<ServerAddress, MasterStatus> responses, KnownCluster known, long seaweedVolumeId) {
         if (known.members().contains(self.self())) {
-            return new Step.Belong(known.group(), known.members(), known.clusterId(), seaweedVolumeId);
+            return new Step.JoinAsFounder(known.group(), known.members(), known.clusterId(), seaweedVolumeId);
         }
         List<String> members =
                 known.members().stream().map(member -> member.address().http()).toList();

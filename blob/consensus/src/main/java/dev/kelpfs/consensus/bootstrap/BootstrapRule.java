@@ -61,19 +61,19 @@ final class BootstrapRule {
             List<MasterStatus> endorsers = responding.stream()
                     .filter(each -> each.endorsement().equals(self.endorsement()))
                     .toList();
-            if (endorsers.size() >= requiredMasters()) return found(endorsers);
+            if (endorsers.size() >= requiredMasters()) return createCluster(endorsers);
             if (founder.filter(self::equals).isPresent()) return new Step.Wait(waitReason());
-            return new Step.Drop(address(founder.orElseThrow())
+            return new Step.WithdrawEndorsement(address(founder.orElseThrow())
                     + " is creating the cluster; this master is abandoning its own attempt");
         }
         if (self.endorsement().isPresent())
             return followEndorsement(self.endorsement().get());
-        return founder.<Step>map(one -> new Step.Wait(address(one) + " is creating the cluster"))
+        return founder.<Step>map(status -> new Step.Wait(address(status) + " is creating the cluster"))
                 .orElseGet(this::chooseFounder);
     }
 
-    private Step found(List<MasterStatus> endorsers) {
-        return new Step.Found(
+    private Step createCluster(List<MasterStatus> endorsers) {
+        return new Step.CreateCluster(
                 self.endorsement().orElseThrow().group(),
                 endorsers.stream().map(MasterStatus::self).toList(),
                 mastersWithSeaweedState().keySet().stream().findFirst().orElse(""),
@@ -109,19 +109,20 @@ final class BootstrapRule {
         if (response.get().self().equals(given.founder())) {
             return response.get().endorsement().equals(Optional.of(given))
                     ? new Step.Wait(founder + " is creating the cluster with this master as a member")
-                    : new Step.Drop(founder + " abandoned the bootstrap attempt that this master endorsed");
+                    : new Step.WithdrawEndorsement(
+                            founder + " abandoned the bootstrap attempt that this master endorsed");
         }
         if (missing.isEmpty())
-            return new Step.Drop(founder + " has a new directory, and no listed master has a cluster");
+            return new Step.WithdrawEndorsement(founder + " has a new directory, and no listed master has a cluster");
         return new Step.Wait(
                 "this master endorsed " + founder + " as the founder, but its directory has since been lost; missing "
                         + names(missing) + ", which may belong to its cluster. "
                         + given.revocationInstructions(self.self().address()));
     }
 
-    private static boolean proposesItself(MasterStatus one) {
-        return one.endorsement()
-                .filter(given -> given.founder().equals(one.self()))
+    private static boolean proposesItself(MasterStatus status) {
+        return status.endorsement()
+                .filter(given -> given.founder().equals(status.self()))
                 .isPresent();
     }
 
@@ -184,15 +185,15 @@ final class BootstrapRule {
                         : "a new cluster is created once all masters in -peers respond");
         if (!missing.isEmpty()) reason.append("; missing ").append(names(missing));
         List<MasterStatus> endorsing =
-                responding.stream().filter(this::supportsAnother).toList();
-        for (MasterStatus one : endorsing) {
-            Endorsement given = one.endorsement().orElseThrow();
+                responding.stream().filter(this::endorsesCompetitor).toList();
+        for (MasterStatus status : endorsing) {
+            Endorsement given = status.endorsement().orElseThrow();
             reason.append("; ")
-                    .append(address(one))
+                    .append(address(status))
                     .append(" endorsed another founder, ")
                     .append(given.founder().address().http())
                     .append(". ")
-                    .append(given.revocationInstructions(one.self().address()));
+                    .append(given.revocationInstructions(status.self().address()));
         }
         int free = responding.size() - endorsing.size();
         if (!bootstrapsWithMajority() && !missing.isEmpty() && free >= majority()) {
@@ -200,7 +201,9 @@ final class BootstrapRule {
                     .append(free)
                     .append(" of ")
                     .append(listed)
-                    .append("). To create the cluster without the others, restart one of the running masters with" + " -raftBootstrap. Only do this if the missing masters never belonged to a cluster;" + " otherwise there will be two clusters");
+                    .append("). To create the cluster without the others, restart one of the running masters with"
+                            + " -raftBootstrap. Only do this if the missing masters never belonged to a cluster;"
+                            + " otherwise there will be two clusters");
         }
         return reason.toString();
     }
@@ -209,14 +212,14 @@ final class BootstrapRule {
      * Returns whether the given master endorsed a competing founder: neither itself nor the founder that this master
      * endorsed.
      */
-    private boolean supportsAnother(MasterStatus one) {
-        return !proposesItself(one)
-                && one.endorsement().isPresent()
-                && !one.endorsement().equals(self.endorsement());
+    private boolean endorsesCompetitor(MasterStatus status) {
+        return !proposesItself(status)
+                && status.endorsement().isPresent()
+                && !status.endorsement().equals(self.endorsement());
     }
 
-    private static String address(MasterStatus one) {
-        return one.self().address().http();
+    private static String address(MasterStatus status) {
+        return status.self().address().http();
     }
 
     private static List<String> names(List<ServerAddress> addresses) {

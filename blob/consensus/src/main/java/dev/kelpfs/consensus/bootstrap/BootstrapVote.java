@@ -121,17 +121,17 @@ final class BootstrapVote {
         switch (step) {
             case Step.Wait _, Step.RequestExpansion _ -> {}
             case Step.Propose _ -> endorse(new Endorsement(status.self(), randomId()));
-            case Step.Drop(var reason) -> {
+            case Step.WithdrawEndorsement(var reason) -> {
                 LOG.info("The endorsement was withdrawn: {}", reason);
                 Endorsement.remove(disk, directory);
                 status = status.with(Optional.empty());
             }
-            case Step.Found(var group, var members, var clusterId, var seaweedVolumeId) -> {
+            case Step.CreateCluster(var group, var members, var clusterId, var seaweedVolumeId) -> {
                 String id = clusterId.isEmpty() ? randomId().toString() : clusterId;
                 LOG.info("Creating cluster {} with the masters {}", id, members);
                 join(new StoredIdentity.Cluster(group, members, id, seaweedVolumeId));
             }
-            case Step.Belong(var group, var members, var clusterId, var seaweedVolumeId) ->
+            case Step.JoinAsFounder(var group, var members, var clusterId, var seaweedVolumeId) ->
                 join(new StoredIdentity.Cluster(group, members, clusterId, seaweedVolumeId));
             // Write the identity first, so that this master can receive the log as soon as the leader adds it.
             case Step.RequestJoin(var group, var _) -> join(new StoredIdentity.Cluster(group, List.of(), "", 0));

@@ -62,7 +62,7 @@ public final class ClusterDiscovery {
     /** The masters in {@code -peers} and the members reported by other masters, keyed by HTTP address. */
     private final Map<String, ServerAddress> masters = new ConcurrentHashMap<>();
 
-    private volatile String waitsFor = "the other masters have not responded yet";
+    private volatile String waitReason = "the other masters have not responded yet";
     private volatile boolean needsAdministrator;
     /** The cluster id of a volume server that contacted this master in search of its leader, or empty if none has. */
     private volatile String clusterInUse = "";
@@ -132,13 +132,13 @@ public final class ClusterDiscovery {
         if (!other.hasEndorsement()) return introduction();
         try {
             return MasterStatusMessages.message(vote.handleStatus(MasterStatusMessages.status(other)));
-        } catch (IllegalArgumentException unreadable) {
-            LOG.warn("A master sent an invalid status: {}", unreadable.getMessage());
-        } catch (IOException failed) {
+        } catch (IllegalArgumentException e) {
+            LOG.warn("A master sent an invalid status: {}", e.getMessage());
+        } catch (IOException e) {
             LOG.error(
                     "Failed to endorse {} as the cluster founder",
                     other.getSelf().getAddress(),
-                    failed);
+                    e);
         }
         return introduction();
     }
@@ -153,7 +153,7 @@ public final class ClusterDiscovery {
 
     /** Returns a user-facing description of what this master is waiting for. */
     public String waitReason() {
-        return waitsFor;
+        return waitReason;
     }
 
     /** Returns whether the leader requires an administrator's command to add this master. */
@@ -199,10 +199,10 @@ public final class ClusterDiscovery {
                             + query(single).getRefusal());
                     TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
                 }
-                case Step.Propose _, Step.Drop _ ->
+                case Step.Propose _, Step.WithdrawEndorsement _ ->
                     waitFor("the masters have not yet agreed on which one creates the cluster");
-                case Step.Found _, Step.Belong _, Step.RequestJoin _ ->
-                    waitsFor = "the masters have not elected a leader yet";
+                case Step.CreateCluster _, Step.JoinAsFounder _, Step.RequestJoin _ ->
+                    waitReason = "the masters have not elected a leader yet";
             }
         }
         return vote.identity();
@@ -234,8 +234,8 @@ public final class ClusterDiscovery {
                                     ? "leader " + leader.http() + " is bringing this master up to date"
                                     : rejection);
                 }
-                case Step.Belong _ -> waitFor("the leader has not sent the log yet");
-                case Step.Propose _, Step.Drop _, Step.Found _ ->
+                case Step.JoinAsFounder _ -> waitFor("the leader has not sent the log yet");
+                case Step.Propose _, Step.WithdrawEndorsement _, Step.CreateCluster _ ->
                     waitFor("no master knows the cluster that this master requested to join");
                 case Step.Wait(var reason) -> waitFor(reason);
                 case Step.RequestExpansion(var single) ->
@@ -244,12 +244,12 @@ public final class ClusterDiscovery {
             TimeUnit.NANOSECONDS.sleep((needsAdministrator ? ADMISSION_POLL_INTERVAL : POLL_INTERVAL).toNanos());
         }
         needsAdministrator = false;
-        waitsFor = "";
+        waitReason = "";
     }
 
     private void waitFor(String reason) {
-        if (reason.equals(waitsFor)) return;
-        waitsFor = reason;
+        if (reason.equals(waitReason)) return;
+        waitReason = reason;
         LOG.info("This master has not joined a cluster yet: {}", reason);
     }
 
@@ -280,7 +280,7 @@ public final class ClusterDiscovery {
         List<ServerAddress> others = masters.values().stream()
                 .filter(peer -> !peer.isSameServer(self))
                 .toList();
-        CountDownLatch open = new CountDownLatch(others.size());
+        CountDownLatch pending = new CountDownLatch(others.size());
         Introduction introduction = MasterStatusMessages.message(queried);
         for (ServerAddress peer : others) {
             threads.execute(() -> {
@@ -288,14 +288,14 @@ public final class ClusterDiscovery {
                     responses.put(
                             peer,
                             MasterStatusMessages.status(stub(peer, CALL_TIMEOUT).introduce(introduction)));
-                } catch (StatusRuntimeException | IllegalArgumentException noResponse) {
-                    LOG.debug("{} did not report its status: {}", peer, noResponse.getMessage());
+                } catch (StatusRuntimeException | IllegalArgumentException e) {
+                    LOG.debug("{} did not report its status: {}", peer, e.getMessage());
                 } finally {
-                    open.countDown();
+                    pending.countDown();
                 }
             });
         }
-        open.await();
+        pending.await();
         return new HashMap<>(responses);
     }
 
@@ -304,10 +304,10 @@ public final class ClusterDiscovery {
             JoinRequest.Builder request = JoinRequest.newBuilder().setSelf(member().message());
             peers.forEach(peer -> request.addPeers(peer.withBothPorts()));
             return stub(leader, JOIN_TIMEOUT).join(request.build());
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             return JoinResponse.newBuilder()
                     .setRefusal("leader " + leader.http() + " did not admit this master: "
-                            + GrpcStatusText.of(failed.getStatus()))
+                            + GrpcStatusText.of(e.getStatus()))
                     .build();
         }
     }

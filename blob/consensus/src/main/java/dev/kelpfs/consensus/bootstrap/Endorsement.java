@@ -48,8 +48,8 @@ public record Endorsement(MasterMember founder, UUID group) {
             FoundingEndorsement message = FoundingEndorsement.parseFrom(
                     ChecksummedFile.read(disk, file, MAGIC, "a Kelp master's bootstrap endorsement"));
             return Optional.of(of(message));
-        } catch (InvalidProtocolBufferException | IllegalArgumentException unreadable) {
-            throw new CorruptStateException(file, BODY_OFFSET, String.valueOf(unreadable.getMessage()));
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+            throw new CorruptStateException(file, BODY_OFFSET, String.valueOf(e.getMessage()));
         }
     }
 
@@ -94,6 +94,9 @@ public record Endorsement(MasterMember founder, UUID group) {
      * @param endorser the master that gave the endorsement
      */
     public String revocationInstructions(ServerAddress endorser) {
-        return "If " + founder.address().http() + " is permanently lost and never created a cluster, stop " + endorser.http() + ", remove m" + endorser.httpPort() + "/kelp/" + FILE + " from its -mdir and restart it; if " + founder.address().http() + " did create a cluster, this will result in two clusters";
+        return "If " + founder.address().http() + " is permanently lost and never created a cluster, stop "
+                + endorser.http() + ", remove m" + endorser.httpPort() + "/kelp/" + FILE
+                + " from its -mdir and restart it; if " + founder.address().http()
+                + " did create a cluster, this will result in two clusters";
     }
 }

@@ -45,19 +45,19 @@ final class LeaderRemoval {
             try {
                 stub(leader).raftRemoveServer(request);
                 return;
-            } catch (StatusRuntimeException rejected) {
+            } catch (StatusRuntimeException e) {
                 // An earlier attempt may have succeeded even though its response was lost.
                 if (isRemoved(leader, removed)) return;
                 if (ticker.since(start).compareTo(TIMEOUT) > 0) {
                     throw new IOException(
                             leader.http() + " is now the leader, but failed to remove " + removed.http() + ": "
-                                    + GrpcStatusText.of(rejected.getStatus()) + "; run the command again",
-                            rejected);
+                                    + GrpcStatusText.of(e.getStatus()) + "; run the command again",
+                            e);
                 }
             }
             try {
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException(
                         "interrupted while " + leader.http() + " was removing " + removed.http());
@@ -72,7 +72,7 @@ final class LeaderRemoval {
                     .getClusterServersList()
                     .stream()
                     .noneMatch(member -> ServerAddress.parse(member.getId()).isSameServer(removed));
-        } catch (StatusRuntimeException noResponse) {
+        } catch (StatusRuntimeException e) {
             return false;
         }
     }

@@ -83,11 +83,11 @@ public final class LeaderWatchStreams implements AutoCloseable {
     private void send() {
         try {
             while (true) {
-                LeaderView now = view.get();
-                for (ServerCallStreamObserver<LeaderView> stream : open) send(stream, now);
+                LeaderView current = view.get();
+                for (ServerCallStreamObserver<LeaderView> stream : open) send(stream, current);
                 pause();
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             for (ServerCallStreamObserver<LeaderView> stream : open) {
                 if (stream.isCancelled()) continue;
                 stream.onError(Status.UNAVAILABLE
@@ -116,9 +116,9 @@ public final class LeaderWatchStreams implements AutoCloseable {
                 REPEAT_INTERVAL.toNanos() * Math.clamp(streams / MAX_REPEATED_PER_SECOND, 1, MAX_INTERVAL_FACTOR));
     }
 
-    private void send(ServerCallStreamObserver<LeaderView> stream, LeaderView now) {
+    private void send(ServerCallStreamObserver<LeaderView> stream, LeaderView current) {
         if (stream.isCancelled()) open.remove(stream);
-        else if (stream.isReady()) stream.onNext(now);
+        else if (stream.isReady()) stream.onNext(current);
     }
 
     @Override
@@ -126,7 +126,7 @@ public final class LeaderWatchStreams implements AutoCloseable {
         sender.interrupt();
         try {
             sender.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -107,10 +107,10 @@ public final class MastersService extends MastersImplBase {
         try {
             responseObserver.onNext(work.run());
             responseObserver.onCompleted();
-        } catch (IOException rejected) {
-            responseObserver.onError(ErrorCode.of(rejected)
-                    .asException(Status.FAILED_PRECONDITION.withDescription(rejected.getMessage())));
-        } catch (InterruptedException stopping) {
+        } catch (IOException e) {
+            responseObserver.onError(
+                    ErrorCode.of(e).asException(Status.FAILED_PRECONDITION.withDescription(e.getMessage())));
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             responseObserver.onError(Status.UNAVAILABLE
                     .withDescription("this master is shutting down")
@@ -131,9 +131,9 @@ public final class MastersService extends MastersImplBase {
             outcome = admission.apply(
                     MasterMember.of(request.getSelf()),
                     request.getPeersList().stream().map(ServerAddress::parse).toList());
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException e) {
             outcome = JoinResponse.newBuilder()
-                    .setRefusal("malformed join request: " + unreadable.getMessage())
+                    .setRefusal("malformed join request: " + e.getMessage())
                     .build();
         }
         responseObserver.onNext(outcome);

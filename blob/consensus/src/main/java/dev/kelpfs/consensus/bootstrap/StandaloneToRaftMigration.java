@@ -35,7 +35,7 @@ public final class StandaloneToRaftMigration {
      * @param log an open, empty log
      * @throws IOException if the copy is incomplete
      */
-    public static void fill(RaftLog log, MasterSnapshot state) throws IOException {
+    public static void copyState(RaftLog log, MasterSnapshot state) throws IOException {
         awaitLeadership(log);
         for (MasterCommand command : StateReplay.commands(state)) {
             CommitWaiter.commit(
@@ -54,11 +54,10 @@ public final class StandaloneToRaftMigration {
         });
         try {
             leads.get(ELECTION_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException noLeader) {
+        } catch (TimeoutException | ExecutionException e) {
             throw new IOException(
-                    "the single-member Raft cluster has no leader after " + ELECTION_TIMEOUT.toSeconds() + " s",
-                    noLeader);
-        } catch (InterruptedException interrupted) {
+                    "the single-member Raft cluster has no leader after " + ELECTION_TIMEOUT.toSeconds() + " s", e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting to become leader of the single-member cluster");
         }
@@ -82,12 +81,12 @@ public final class StandaloneToRaftMigration {
                         + ", but this master belongs to " + clusterId
                         + "; only a master with an empty directory can be added");
             }
-        } catch (StatusRuntimeException noResponse) {
+        } catch (StatusRuntimeException e) {
             throw new IOException(
                     "no master responded at " + newcomer.grpc() + " within " + RESPONSE_TIMEOUT.toSeconds()
                             + " s; start one there with -peers=" + self.http() + "," + newcomer.http()
                             + " and an empty directory, then add it again",
-                    noResponse);
+                    e);
         }
     }
 }

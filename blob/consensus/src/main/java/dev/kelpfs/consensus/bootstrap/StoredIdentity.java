@@ -99,8 +99,8 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
                                     .toList(),
                             message.getClusterId(),
                             Integer.toUnsignedLong(message.getReferenceVolumeId()))));
-        } catch (InvalidProtocolBufferException | IllegalArgumentException unreadable) {
-            throw new CorruptStateException(file, BODY_OFFSET, String.valueOf(unreadable.getMessage()));
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+            throw new CorruptStateException(file, BODY_OFFSET, String.valueOf(e.getMessage()));
         }
     }
 }

@@ -49,16 +49,16 @@ public final class ClusterBootstrap {
      * @param highestVolumeId the highest volume id allocated by SeaweedFS
      * @return true if the cluster was just created, false if it already existed
      */
-    public static boolean createIfAbsent(StateLog log, String clusterId, long highest) throws IOException {
+    public static boolean createIfAbsent(StateLog log, String clusterId, long highestVolumeId) throws IOException {
         if (!log.read(MasterState::clusterId).isEmpty()) return false;
         // Reserve the volume ids before setting the cluster id. After a crash between the two commits, the cluster
         // still has no id, so the next start repeats both.
-        if (highest > 0) {
-            CommitWaiter.commit(log, StateCommands.reserveVolumeIds(UNSEEN_VOLUME_IDS, highest), FAILURE);
+        if (highestVolumeId > 0) {
+            CommitWaiter.commit(log, StateCommands.reserveVolumeIds(UNSEEN_VOLUME_IDS, highestVolumeId), FAILURE);
             LOG.info(
                     "Imported the SeaweedFS master state: cluster {}, new volume ids start above {}",
                     clusterId,
-                    highest + UNSEEN_VOLUME_IDS);
+                    highestVolumeId + UNSEEN_VOLUME_IDS);
         }
         CommitWaiter.commit(log, StateCommands.foundCluster(clusterId), FAILURE);
         return true;

@@ -52,7 +52,7 @@ final class RaftQuorum implements MasterQuorum {
     private final RaftTransportService raftService;
     private final DiskLock lock;
     private final Thread discoveryThread =
-            Thread.ofVirtual().name("kelp-master-search").unstarted(this::search);
+            Thread.ofVirtual().name("kelp-master-search").unstarted(this::runDiscovery);
     private final AutomaticAdmission admission;
 
     /**
@@ -125,21 +125,21 @@ final class RaftQuorum implements MasterQuorum {
             RaftQuorum quorum = new RaftQuorum(setting, lock, log, raftService);
             quorum.open();
             return quorum;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             lock.close();
-            throw failed;
+            throw e;
         }
     }
 
     private void open() throws IOException {
         Disk disk = setting.disk();
-        boolean single = LocalLog.exists(disk, setting.directory());
+        boolean hasStandaloneLog = LocalLog.exists(disk, setting.directory());
         if (identity.cluster().isPresent()) {
             // A leftover standalone log means that a crash occurred after the migration to Raft committed, so finish
             // the cleanup.
-            if (single) LocalLog.delete(disk, setting.directory());
+            if (hasStandaloneLog) LocalLog.delete(disk, setting.directory());
             useLog(openLog(identity.cluster().get()));
-        } else if (single) {
+        } else if (hasStandaloneLog) {
             LocalLog before = LocalLog.open(disk, setting.directory(), lock);
             MasterSnapshot state = before.read(MasterState::snapshot);
             tailTruncated = before.tailTruncated();
@@ -168,18 +168,18 @@ final class RaftQuorum implements MasterQuorum {
                 new StoredIdentity.Cluster(discovery.randomId(), List.of(self()), state.getClusterId(), 0);
         RaftLog opened = openLog(cluster);
         try {
-            StandaloneToRaftMigration.fill(opened, state);
+            StandaloneToRaftMigration.copyState(opened, state);
             StoredIdentity member = new StoredIdentity(identity.incarnation(), Optional.of(cluster));
             member.write(disk, setting.directory());
             identity = member;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             opened.close();
-            throw failed;
+            throw e;
         }
         try {
             LocalLog.delete(disk, setting.directory());
-        } catch (IOException left) {
-            LOG.warn("Failed to delete the obsolete standalone master log; the next start will delete it", left);
+        } catch (IOException e) {
+            LOG.warn("Failed to delete the obsolete standalone master log; the next start will delete it", e);
         }
         useLog(opened);
     }
@@ -200,7 +200,7 @@ final class RaftQuorum implements MasterQuorum {
         discoveryThread.start();
     }
 
-    private void search() {
+    private void runDiscovery() {
         try {
             if (identity.cluster().isEmpty()) {
                 identity = discovery.run();
@@ -212,11 +212,11 @@ final class RaftQuorum implements MasterQuorum {
                     checkForeignMasters(identity.cluster().orElseThrow().group());
                 TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL.toNanos());
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException | RuntimeException failed) {
-            LOG.error("This master cannot join the cluster; fix the error below and restart it", failed);
-            failure = String.valueOf(failed.getMessage());
+        } catch (IOException | RuntimeException e) {
+            LOG.error("This master cannot join the cluster; fix the error below and restart it", e);
+            failure = String.valueOf(e.getMessage());
         }
     }
 
@@ -411,7 +411,7 @@ final class RaftQuorum implements MasterQuorum {
         discoveryThread.interrupt();
         try {
             discoveryThread.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while closing the Raft quorum");
         }

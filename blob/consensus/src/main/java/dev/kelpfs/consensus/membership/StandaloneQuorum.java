@@ -75,9 +75,9 @@ final class StandaloneQuorum implements MasterQuorum {
         try {
             return new StandaloneQuorum(
                     setting, log, ClusterBootstrap.createIfAbsent(log, setting.disk(), parent, setting.random()));
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             log.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -103,7 +103,7 @@ final class StandaloneQuorum implements MasterQuorum {
             raftQuorum = quorum;
             quorum.start();
             return quorum;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             if (StoredIdentity.isClusterMember(setting.disk(), setting.directory())) {
                 // Do not reopen the local log: the identity already marks this master as a Raft member, so new commands
                 // in that log would be lost on restart.
@@ -111,11 +111,11 @@ final class StandaloneQuorum implements MasterQuorum {
                         "the disk failed in the last step of the Raft migration, so this master may be either"
                                 + " standalone or a Raft member; it will commit nothing further;"
                                 + " repair the disk and restart it",
-                        failed);
+                        e);
             }
             localLog = openLog(setting);
             log.setLog(localLog);
-            throw failed;
+            throw e;
         }
     }
 
@@ -185,13 +185,13 @@ final class StandaloneQuorum implements MasterQuorum {
             return JoinResponse.newBuilder()
                     .setRefusal(setting.address().http() + " has just converted to a multi-master cluster")
                     .build();
-        } catch (IOException failed) {
+        } catch (IOException e) {
             LOG.error(
                     "Master {} cannot join: failed to convert this standalone master to a Raft cluster",
                     newcomer.address().http(),
-                    failed);
+                    e);
             return JoinResponse.newBuilder()
-                    .setRefusal(String.valueOf(failed.getMessage()))
+                    .setRefusal(String.valueOf(e.getMessage()))
                     .build();
         }
     }

@@ -39,7 +39,7 @@ final class FastElection {
     }
 
     /** Waits for this master's turn and starts an election, unless a new leader or term has appeared by then. */
-    void electInTurn(LeaderProbe.Followed lost) {
+    void electInTurn(LeaderProbe.WatchedLeader lost) {
         List<RaftPeerId> survivors = division.getRaftConf().getCurrentPeers().stream()
                 .map(RaftPeer::getId)
                 .filter(id -> !id.equals(lost.leader()))
@@ -55,9 +55,9 @@ final class FastElection {
                     "Leader {} has exited; starting an election",
                     MasterMember.of(lost.leader()).address());
             startElection(lost.leader());
-        } catch (IOException | RuntimeException rejected) {
-            LOG.info("No early election, waiting for the election timeout: {}", rejected.getMessage());
-        } catch (InterruptedException closed) {
+        } catch (IOException | RuntimeException e) {
+            LOG.info("No early election, waiting for the election timeout: {}", e.getMessage());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

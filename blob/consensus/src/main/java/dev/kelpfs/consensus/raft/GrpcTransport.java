@@ -146,10 +146,9 @@ final class GrpcTransport implements RaftServerRpc {
             return ClientCalls.blockingUnaryCall(channel, RaftTransportGrpc.getExchangeMethod(), options, request)
                     .getBody()
                     .toByteArray();
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             if (Thread.interrupted()) throw new InterruptedIOException("interrupted while calling master " + to);
-            throw new IOException(
-                    "master " + to + " did not respond: " + GrpcStatusText.of(failed.getStatus()), failed);
+            throw new IOException("master " + to + " did not respond: " + GrpcStatusText.of(e.getStatus()), e);
         }
     }
 }

@@ -26,16 +26,16 @@ final class LeaderProbe implements AutoCloseable {
 
     private final RpcChannels channels;
     private final Duration callTimeout;
-    private final Consumer<Followed> onProcessGone;
+    private final Consumer<WatchedLeader> onProcessExit;
 
     @GuardedBy("this")
-    private @Nullable Followed watched;
+    private @Nullable WatchedLeader watched;
 
     /** A leader and its term. */
-    record Followed(RaftPeerId leader, long term) {
+    record WatchedLeader(RaftPeerId leader, long term) {
         @Override
         public boolean equals(Object other) {
-            return other instanceof Followed that && term == that.term && leader.equals(that.leader);
+            return other instanceof WatchedLeader that && term == that.term && leader.equals(that.leader);
         }
 
         @Override
@@ -48,16 +48,16 @@ final class LeaderProbe implements AutoCloseable {
      * Creates a probe.
      *
      * @param callTimeout how long the leader may take to respond
-     * @param onProcessGone called once, on a separate thread, when the watched leader's process has exited
+     * @param onProcessExit called once, on a separate thread, when the watched leader's process has exited
      */
-    LeaderProbe(RpcChannels channels, Duration callTimeout, Consumer<Followed> onProcessGone) {
+    LeaderProbe(RpcChannels channels, Duration callTimeout, Consumer<WatchedLeader> onProcessExit) {
         this.channels = channels;
         this.callTimeout = callTimeout;
-        this.onProcessGone = onProcessGone;
+        this.onProcessExit = onProcessExit;
     }
 
     /** Starts watching the given leader, and stops watching the previous leader. */
-    void follow(Followed next) {
+    void follow(WatchedLeader next) {
         synchronized (this) {
             if (next.equals(watched)) return;
             watched = next;
@@ -65,7 +65,7 @@ final class LeaderProbe implements AutoCloseable {
         observe(next, channel(next), false);
     }
 
-    private ManagedChannel channel(Followed leader) {
+    private ManagedChannel channel(WatchedLeader leader) {
         return channels.current(MasterMember.of(leader.leader).address());
     }
 
@@ -75,11 +75,11 @@ final class LeaderProbe implements AutoCloseable {
         watched = null;
     }
 
-    private synchronized boolean isFollowed(Followed leader) {
+    private synchronized boolean isFollowed(WatchedLeader leader) {
         return leader.equals(watched);
     }
 
-    private void observe(Followed leader, ManagedChannel channel, boolean wasReady) {
+    private void observe(WatchedLeader leader, ManagedChannel channel, boolean wasReady) {
         if (!isFollowed(leader)) return;
         ConnectivityState state = channel.getState(true);
         // Probe only if the connection was established before; otherwise a refusal may come from a firewall rather than
@@ -96,18 +96,18 @@ final class LeaderProbe implements AutoCloseable {
         channel.notifyWhenStateChanged(state, () -> observe(leader, channel, state == ConnectivityState.READY));
     }
 
-    private void confirm(Followed leader) {
+    private void confirm(WatchedLeader leader) {
         try {
             // Try several times, because an exiting process may drop its connections just before its listening port
             // closes.
             for (int attempt = 0; attempt < ATTEMPTS && isFollowed(leader); attempt++) {
                 if (refusesConnections(MasterMember.of(leader.leader).address())) {
-                    onProcessGone.accept(leader);
+                    onProcessExit.accept(leader);
                     return;
                 }
                 Thread.sleep(RETRY_DELAY);
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -122,12 +122,12 @@ final class LeaderProbe implements AutoCloseable {
                 try (Socket socket = new Socket()) {
                     socket.connect(new InetSocketAddress(address, master.grpcPort()), (int) callTimeout.toMillis());
                     return false;
-                } catch (ConnectException refused) {
+                } catch (ConnectException e) {
                     // Try the next address.
                 }
             }
             return true;
-        } catch (IOException inconclusive) {
+        } catch (IOException e) {
             return false;
         }
     }

@@ -54,7 +54,7 @@ final class MasterStateMachine extends BaseStateMachine {
 
     private final ReentrantLock lock = new ReentrantLock();
 
-    @GuardedBy("guard")
+    @GuardedBy("lock")
     private MasterState state = new MasterState();
     /**
      * The latest snapshot. Cached because the Raft library queries it for every message, and the library's storage
@@ -160,12 +160,10 @@ final class MasterStateMachine extends BaseStateMachine {
             } finally {
                 lock.unlock();
             }
-        } catch (InvalidProtocolBufferException unreadable) {
-            return fail(
-                    "log entry " + entry.getIndex() + " is not a valid command: " + unreadable.getMessage(),
-                    unreadable);
-        } catch (IOException newer) {
-            return fail(String.valueOf(newer.getMessage()), newer);
+        } catch (InvalidProtocolBufferException e) {
+            return fail("log entry " + entry.getIndex() + " is not a valid command: " + e.getMessage(), e);
+        } catch (IOException e) {
+            return fail(String.valueOf(e.getMessage()), e);
         }
         updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         return CompletableFuture.completedFuture(new AppliedMessage(applied));

@@ -98,7 +98,7 @@ public final class Membership {
             for (int emptyEntries = 0; emptyEntries < MAX_EMPTY_ENTRIES; emptyEntries++) {
                 try {
                     return reply.get(delayMillis, TimeUnit.MILLISECONDS);
-                } catch (TimeoutException slow) {
+                } catch (TimeoutException e) {
                     appendEmpty.run();
                 }
                 if (delayMillis == MAX_EMPTY_ENTRY_DELAY.toMillis()) continue;
@@ -109,10 +109,10 @@ public final class Membership {
             }
             throw new IOException("the membership change did not complete within a minute, but may still do so;"
                     + " make sure that a majority of the masters is up, and check the members with cluster.raft.ps");
-        } catch (ExecutionException failed) {
-            Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new IOException(String.valueOf(cause.getMessage()), cause);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted during a membership change");
         }
@@ -145,7 +145,7 @@ public final class Membership {
             before = committed ? next : -1;
             try {
                 Thread.sleep(POLL_INTERVAL.toMillis());
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted during a leadership transfer");
             }
@@ -155,8 +155,8 @@ public final class Membership {
     private static long nextIndex(RaftServer.Division division) throws IOException {
         try {
             return division.getRaftLog().getNextIndex();
-        } catch (IllegalStateException closed) {
-            throw new IOException("this master's log is closed", closed);
+        } catch (IllegalStateException e) {
+            throw new IOException("this master's log is closed", e);
         }
     }
 

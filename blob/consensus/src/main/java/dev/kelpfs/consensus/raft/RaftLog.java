@@ -96,7 +96,7 @@ public final class RaftLog implements StateLog {
     /**
      * The last leader whose process exited. The Raft library keeps reporting it as the leader until the next election.
      */
-    private volatile @Nullable Lost lost;
+    private volatile @Nullable LostLeader lost;
     /** The reason that nothing can be committed any more, or empty if the log is healthy. */
     private volatile String failure = "";
     /** The term of the last known leader, or 0 if no leader has been seen yet. */
@@ -105,7 +105,7 @@ public final class RaftLog implements StateLog {
     /** The leadership last published to listeners. Written only while holding {@link #listeners}. */
     private volatile Leadership leadership = new Leadership.Following(0, Optional.empty());
 
-    private record Lost(LeaderProbe.Followed leader, long sinceNanos) {}
+    private record LostLeader(LeaderProbe.WatchedLeader leader, long sinceNanos) {}
 
     private RaftLog(
             RaftSettings settings,
@@ -142,11 +142,11 @@ public final class RaftLog implements StateLog {
         this.division = server.getDivision(group);
         FastElection election =
                 new FastElection(server, division, settings.self().id());
-        this.probe = new LeaderProbe(channels, wiring.callTimeout(), gone -> {
-            lost = new Lost(gone, ticker.nanos());
-            tolerance.leaderIsGone();
+        this.probe = new LeaderProbe(channels, wiring.callTimeout(), exitedLeader -> {
+            lost = new LostLeader(exitedLeader, ticker.nanos());
+            tolerance.leaderExited();
             schedulePoll();
-            election.electInTurn(gone);
+            election.electInTurn(exitedLeader);
         });
     }
 
@@ -168,9 +168,9 @@ public final class RaftLog implements StateLog {
         RaftLog log = new RaftLog(settings, disk, ticker, random, channels, transportService);
         try {
             JmxRegistrationBypass.runWithBypass(log.server::start);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             log.server.close();
-            throw failed;
+            throw e;
         }
         log.tolerance.start();
         log.watch.start();
@@ -194,7 +194,7 @@ public final class RaftLog implements StateLog {
             }
         } catch (IllegalAccessException | RuntimeException failure) {
             LOG.debug("Raft log warm-up failed", failure);
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -207,8 +207,8 @@ public final class RaftLog implements StateLog {
         try {
             server.submitClientRequestAsync(request(command))
                     .whenComplete((reply, failed) -> finish(result, reply, failed));
-        } catch (IOException rejected) {
-            result.completeExceptionally(new NotCommittedException(String.valueOf(rejected.getMessage()), rejected));
+        } catch (IOException e) {
+            result.completeExceptionally(new NotCommittedException(String.valueOf(e.getMessage()), e));
         }
         return result;
     }
@@ -277,8 +277,8 @@ public final class RaftLog implements StateLog {
      * not in this list cannot rejoin automatically.
      */
     public List<MasterMember> membersBeforeAndAfter() {
-        RaftConfiguration now = division.getRaftConf();
-        return Stream.concat(now.getCurrentPeers().stream(), now.getPreviousPeers().stream())
+        RaftConfiguration current = division.getRaftConf();
+        return Stream.concat(current.getCurrentPeers().stream(), current.getPreviousPeers().stream())
                 .map(RaftPeer::getId)
                 .distinct()
                 .map(MasterMember::of)
@@ -347,7 +347,7 @@ public final class RaftLog implements StateLog {
                     lock.unlock();
                 }
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -357,13 +357,13 @@ public final class RaftLog implements StateLog {
      *
      * @return true if it changed
      */
-    private boolean publish(Leadership now) {
+    private boolean publish(Leadership current) {
         synchronized (listeners) {
             // The failed state is terminal, so ignore any leadership value that was read before the failure.
-            if (now.equals(leadership) || leadership instanceof Leadership.Failed) return false;
-            leadership = now;
-            noteLeader(now);
-            listeners.forEach(listener -> listener.accept(now));
+            if (current.equals(leadership) || leadership instanceof Leadership.Failed) return false;
+            leadership = current;
+            noteLeader(current);
+            listeners.forEach(listener -> listener.accept(current));
             return true;
         }
     }
@@ -373,13 +373,13 @@ public final class RaftLog implements StateLog {
      * been slow, so the change is counted toward the election delay.
      */
     @GuardedBy("listeners")
-    private void noteLeader(Leadership now) {
-        boolean isKnown = now instanceof Leadership.Leading
-                || (now instanceof Leadership.Following(var _, var leader) && leader.isPresent());
-        if (!isKnown || now.term() == leaderTerm) return;
-        Lost last = lost;
+    private void noteLeader(Leadership current) {
+        boolean isKnown = current instanceof Leadership.Leading
+                || (current instanceof Leadership.Following(var _, var leader) && leader.isPresent());
+        if (!isKnown || current.term() == leaderTerm) return;
+        LostLeader last = lost;
         if (leaderTerm > 0 && (last == null || last.leader.term() != leaderTerm)) tolerance.leaderChanged();
-        leaderTerm = now.term();
+        leaderTerm = current.term();
     }
 
     private Leadership current() {
@@ -396,7 +396,7 @@ public final class RaftLog implements StateLog {
         }
         RaftPeerId leader = info.getLeaderId();
         if (leader != null && !leader.equals(settings.self().id())) {
-            LeaderProbe.Followed followed = new LeaderProbe.Followed(leader, term);
+            LeaderProbe.WatchedLeader followed = new LeaderProbe.WatchedLeader(leader, term);
             if (isLost(followed)) return new Leadership.Following(term, Optional.empty());
             probe.follow(followed);
         }
@@ -411,8 +411,8 @@ public final class RaftLog implements StateLog {
      * Returns whether the leader was recently detected as dead. The detection expires: if no election follows, the
      * leader is probably alive and merely refused one connection.
      */
-    private boolean isLost(LeaderProbe.Followed leader) {
-        Lost last = lost;
+    private boolean isLost(LeaderProbe.WatchedLeader leader) {
+        LostLeader last = lost;
         return last != null
                 && leader.equals(last.leader)
                 && ticker.since(last.sinceNanos).compareTo(FAST_POLL_TIME) < 0;
@@ -454,9 +454,9 @@ public final class RaftLog implements StateLog {
                 try {
                     membership().transferTo(other, TRANSFER_TIMEOUT);
                     return;
-                } catch (IOException transferFailure) {
+                } catch (IOException e) {
                     if (!division.getInfo().isLeader()) return;
-                    reason = other.address() + ": " + transferFailure.getMessage();
+                    reason = other.address() + ": " + e.getMessage();
                 }
             }
             // Retry if the term has changed, which means that the successor lost its election and this master was

@@ -63,7 +63,7 @@ public final class RaftTransportService extends RaftTransportImplBase {
         if (responseObserver instanceof ServerCallStreamObserver<RaftMessage> call) call.setOnCancelHandler(() -> {});
         try {
             threads.execute(() -> serve(server, request, responseObserver));
-        } catch (RejectedExecutionException busy) {
+        } catch (RejectedExecutionException e) {
             responseObserver.onError(Status.UNAVAILABLE
                     .withDescription("this master is already handling " + MAX_THREADS + " Raft messages")
                     .asRuntimeException());
@@ -75,11 +75,11 @@ public final class RaftTransportService extends RaftTransportImplBase {
         RaftMessage reply;
         try {
             reply = RaftMessages.serve(server, request);
-        } catch (IOException | RuntimeException rejected) {
+        } catch (IOException | RuntimeException e) {
             // The sender belongs to another cluster, or this server is still starting. The sender logs the rejection
             // and retries.
             responseObserver.onError(Status.FAILED_PRECONDITION
-                    .withDescription(String.valueOf(rejected.getMessage()))
+                    .withDescription(String.valueOf(e.getMessage()))
                     .asRuntimeException());
             return;
         }

@@ -37,18 +37,22 @@ final class ReplicationProgress {
             RaftPeerId id = peer.getId();
             Optional<Follower> follower = Optional.ofNullable(followers.get(id));
             boolean leads = info.isLeader() ? id.equals(self) : id.equals(info.getLeaderId());
-            OptionalLong behind = follower.isPresent()
-                    ? OptionalLong.of(follower.get().behind)
+            OptionalLong lagEntries = follower.isPresent()
+                    ? OptionalLong.of(follower.get().lagEntries)
                     : info.isLeader() && id.equals(self) ? OptionalLong.of(0) : OptionalLong.empty();
             Optional<Duration> silent = follower.map(
-                    known -> lease.silence(id, info.getCurrentTerm()).orElse(known.silent));
+                    state -> lease.silence(id, info.getCurrentTerm()).orElse(state.silent));
             members.add(new MemberProgress(
-                    MasterMember.of(id).address(), leads, LeaderContact.of(leads, silent, heartbeat), behind, silent));
+                    MasterMember.of(id).address(),
+                    leads,
+                    LeaderContact.of(leads, silent, heartbeat),
+                    lagEntries,
+                    silent));
         }
         return members;
     }
 
-    private record Follower(long behind, Duration silent) {}
+    private record Follower(long lagEntries, Duration silent) {}
 
     /**
      * Returns the leader's view of its followers. Relies on the Raft library listing follower infos and match indexes
@@ -63,11 +67,11 @@ final class ReplicationProgress {
         if (matchIndexes == null || followerInfos.size() != matchIndexes.length) return followers;
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();
         for (int i = 0; i < matchIndexes.length; i++) {
-            long behind = last == null ? 0 : Math.max(0, last.getIndex() - matchIndexes[i]);
+            long lagEntries = last == null ? 0 : Math.max(0, last.getIndex() - matchIndexes[i]);
             ServerRpcProto follower = followerInfos.get(i);
             followers.put(
                     RaftPeerId.valueOf(follower.getId().getId()),
-                    new Follower(behind, Duration.ofMillis(Math.max(0, follower.getLastRpcElapsedTimeMs()))));
+                    new Follower(lagEntries, Duration.ofMillis(Math.max(0, follower.getLastRpcElapsedTimeMs()))));
         }
         return followers;
     }

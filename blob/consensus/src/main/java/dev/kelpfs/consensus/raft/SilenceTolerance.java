@@ -83,7 +83,7 @@ final class SilenceTolerance implements AutoCloseable {
     /** Wraps this master's Raft server to observe calls from other masters. */
     RaftServerProtocol watching(RaftServerProtocol raftServer) {
         server = raftServer;
-        return new Watched(raftServer);
+        return new ObservedServer(raftServer);
     }
 
     /** Registers a follower when this master becomes the leader. */
@@ -114,7 +114,7 @@ final class SilenceTolerance implements AutoCloseable {
     }
 
     /** Records that the leader's process has exited, so that the next election is not delayed. */
-    void leaderIsGone() {
+    void leaderExited() {
         lastHeartbeat = null;
     }
 
@@ -135,7 +135,7 @@ final class SilenceTolerance implements AutoCloseable {
     private void run() {
         try {
             while (true) tick();
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -153,15 +153,15 @@ final class SilenceTolerance implements AutoCloseable {
 
     private void repeatHeartbeat(Duration tolerated) {
         LastHeartbeat last = lastHeartbeat;
-        RaftServerProtocol known = server;
-        if (last == null || known == null) return;
+        RaftServerProtocol raftServer = server;
+        if (last == null || raftServer == null) return;
         Duration silence = ticker.since(last.nanos);
         if (silence.compareTo(heartbeat) < 0 || silence.compareTo(tolerated) >= 0) return;
         try {
-            if (known.appendEntries(last.message).getResult() == AppendResult.NOT_LEADER && lastHeartbeat == last)
+            if (raftServer.appendEntries(last.message).getResult() == AppendResult.NOT_LEADER && lastHeartbeat == last)
                 lastHeartbeat = null;
-        } catch (IOException | RuntimeException stopping) {
-            LOG.debug("Replayed heartbeat was rejected: {}", stopping.getMessage());
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("Replayed heartbeat was rejected: {}", e.getMessage());
         }
     }
 
@@ -176,10 +176,10 @@ final class SilenceTolerance implements AutoCloseable {
     }
 
     /** A Raft server wrapper that records the last message from the leader. */
-    private final class Watched implements RaftServerProtocol {
+    private final class ObservedServer implements RaftServerProtocol {
         private final RaftServerProtocol delegate;
 
-        private Watched(RaftServerProtocol delegate) {
+        private ObservedServer(RaftServerProtocol delegate) {
             this.delegate = delegate;
         }
 

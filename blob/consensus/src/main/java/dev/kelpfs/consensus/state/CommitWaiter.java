@@ -20,12 +20,12 @@ public final class CommitWaiter {
             ApplyResult applied = log.propose(command).get();
             if (applied instanceof ApplyResult.Rejected(var reason)) throw new IOException(failure + ": " + reason);
             return applied;
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof NotCommittedException notCommitted) {
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof NotCommittedException notCommitted) {
                 throw new IOException(failure + ": " + notCommitted.getMessage(), notCommitted);
             }
-            throw new IOException(failure, failed);
-        } catch (InterruptedException interrupted) {
+            throw new IOException(failure, e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while committing a master state change");
         }

@@ -84,9 +84,9 @@ public final class LocalLog implements StateLog {
         DiskLock lock = StateLock.acquire(disk, directory, ticker, owner);
         try {
             return open(disk, directory, lock, compactBytes);
-        } catch (IOException | RuntimeException failed) {
-            LogFile.closeAfter(lock, failed);
-            throw failed;
+        } catch (IOException | RuntimeException e) {
+            LogFile.closeAfter(lock, e);
+            throw e;
         }
     }
 
@@ -182,14 +182,14 @@ public final class LocalLog implements StateLog {
                 if (last) return;
                 if (files.logBytes() > compactBytes) files.compact(state);
             }
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             LOG.error(
                     "The master's state can no longer be written. Reserved ids can still be assigned, but nothing"
                             + " new will be committed. Repair the disk and restart the master",
-                    failed);
-            fail("the master's state cannot be written: " + failed.getMessage(), batch, failed);
-        } catch (InterruptedException interrupted) {
-            fail("the master state writer was interrupted", batch, interrupted);
+                    e);
+            fail("the master's state cannot be written: " + e.getMessage(), batch, e);
+        } catch (InterruptedException e) {
+            fail("the master state writer was interrupted", batch, e);
         }
     }
 
@@ -272,7 +272,7 @@ public final class LocalLog implements StateLog {
                 // the queue.
                 boolean queued = queue.contains(CLOSE) || queue.offer(CLOSE, 1, TimeUnit.SECONDS);
                 if (queued) writer.join(Duration.ofSeconds(1));
-            } catch (InterruptedException again) {
+            } catch (InterruptedException e) {
                 interrupted = true;
             }
         }

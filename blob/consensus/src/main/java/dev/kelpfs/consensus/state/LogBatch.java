@@ -79,7 +79,7 @@ record LogBatch(long firstIndex, List<MasterCommand> commands) {
                 commands.add(MasterCommand.parseFrom(log.slice(at + Integer.BYTES, length)));
                 at += Integer.BYTES + length;
             }
-        } catch (InvalidProtocolBufferException | IndexOutOfBoundsException unreadable) {
+        } catch (InvalidProtocolBufferException | IndexOutOfBoundsException e) {
             return Optional.empty();
         }
         if (commands.isEmpty() || commands.size() != count) return Optional.empty();

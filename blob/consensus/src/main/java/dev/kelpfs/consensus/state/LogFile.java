@@ -58,9 +58,9 @@ final class LogFile implements Closeable {
             file.sync();
             disk.rename(temporary, path);
             disk.syncDirectory(Objects.requireNonNull(path.getParent()));
-        } catch (IOException | RuntimeException failed) {
-            closeAfter(file, failed);
-            throw failed;
+        } catch (IOException | RuntimeException e) {
+            closeAfter(file, e);
+            throw e;
         }
         return new LogFile(file, HEADER_BYTES);
     }
@@ -95,9 +95,9 @@ final class LogFile implements Closeable {
             boolean truncated = at < content.limit();
             if (truncated) truncateTail(file, path, content, at);
             return new Opened(new LogFile(file, at), firstIndex, batches, truncated);
-        } catch (IOException | RuntimeException failed) {
-            closeAfter(file, failed);
-            throw failed;
+        } catch (IOException | RuntimeException e) {
+            closeAfter(file, e);
+            throw e;
         }
     }
 
@@ -168,8 +168,8 @@ final class LogFile implements Closeable {
     static void closeAfter(Closeable file, Exception failed) {
         try {
             file.close();
-        } catch (IOException closing) {
-            failed.addSuppressed(closing);
+        } catch (IOException e) {
+            failed.addSuppressed(e);
         }
     }
 }

@@ -32,7 +32,7 @@ final class NodeVolumes<T> {
     /** Rebuilds the full record from a node id, a volume id and the compact stored value. */
     @FunctionalInterface
     interface Expander<T, F> {
-        F of(String nodeId, int volumeId, T held);
+        F of(String nodeId, int volumeId, T value);
     }
 
     int count(String nodeId) {
@@ -53,15 +53,15 @@ final class NodeVolumes<T> {
         NodeEntry<T> entry = byNode.get(nodeId);
         if (entry == null) return;
         int[] ids = entry.volumes.ids();
-        List<T> held = entry.volumes.values();
-        for (int i = 0; i < ids.length; i++) visitor.accept(ids[i], held.get(i));
+        List<T> value = entry.volumes.values();
+        for (int i = 0; i < ids.length; i++) visitor.accept(ids[i], value.get(i));
     }
 
     private static <T, F> void add(NodeEntry<T> entry, Expander<T, F> expander, List<F> all) {
         String nodeId = entry.singleton.getFirst();
         int[] ids = entry.volumes.ids();
-        List<T> held = entry.volumes.values();
-        for (int i = 0; i < ids.length; i++) all.add(expander.of(nodeId, ids[i], held.get(i)));
+        List<T> value = entry.volumes.values();
+        for (int i = 0; i < ids.length; i++) all.add(expander.of(nodeId, ids[i], value.get(i)));
     }
 
     Optional<T> find(String nodeId, int volumeId) {
@@ -71,8 +71,8 @@ final class NodeVolumes<T> {
 
     /** Returns the sorted ids of the nodes that hold a volume. */
     Collection<String> holders(int volumeId) {
-        List<String> known = holders.get(volumeId);
-        return known == null ? List.of() : known;
+        List<String> existing = holders.get(volumeId);
+        return existing == null ? List.of() : existing;
     }
 
     <F> List<F> all(Expander<T, F> expander) {
@@ -81,15 +81,15 @@ final class NodeVolumes<T> {
         return all;
     }
 
-    void put(String nodeId, int volumeId, T held) {
+    void put(String nodeId, int volumeId, T value) {
         NodeEntry<T> entry =
                 byNode.computeIfAbsent(nodeId, id -> new NodeEntry<>(List.of(id), new SortedVolumeMap<>()));
-        entry.volumes.put(volumeId, held);
-        List<String> known = holders.get(volumeId);
-        if (known == null) {
+        entry.volumes.put(volumeId, value);
+        List<String> existing = holders.get(volumeId);
+        if (existing == null) {
             holders.put(volumeId, entry.singleton);
-        } else if (!known.contains(nodeId)) {
-            List<String> more = new ArrayList<>(known);
+        } else if (!existing.contains(nodeId)) {
+            List<String> more = new ArrayList<>(existing);
             more.add(entry.singleton.getFirst());
             more.sort(null);
             holders.put(volumeId, List.copyOf(more));

@@ -24,13 +24,13 @@ public final class Registry {
      * Maximum size of the intern table. Beyond this limit, for example with very many collections, equal values may be
      * stored more than once.
      */
-    private static final int MAX_SHARED = 10_000;
+    private static final int MAX_INTERNED = 10_000;
 
     private final NavigableMap<String, RegisteredNode> nodes = new TreeMap<>();
     /** Replica records, stored without node and volume ids so that they can be interned. */
     private final NodeVolumes<RegisteredReplica> replicas = new NodeVolumes<>();
     /** Intern table for the values in {@link #replicas}. */
-    private final Map<RegisteredReplica, RegisteredReplica> shared = new HashMap<>();
+    private final Map<RegisteredReplica, RegisteredReplica> interned = new HashMap<>();
     /** EC shards by node and volume. Every entry contains at least one shard. */
     private final NodeVolumes<RegisteredShards> shards = new NodeVolumes<>();
     /** Volumes that are on a node's disks but not being served, as reported by the node. */
@@ -173,8 +173,8 @@ public final class Registry {
     void put(RegisteredReplica replica) {
         RegisteredReplica held =
                 replica.toBuilder().clearNodeId().clearVolumeId().build();
-        if (shared.size() >= MAX_SHARED) shared.clear();
-        RegisteredReplica known = shared.putIfAbsent(held, held);
+        if (interned.size() >= MAX_INTERNED) interned.clear();
+        RegisteredReplica known = interned.putIfAbsent(held, held);
         replicas.put(replica.getNodeId(), replica.getVolumeId(), known == null ? held : known);
         changed(replica.getNodeId());
     }

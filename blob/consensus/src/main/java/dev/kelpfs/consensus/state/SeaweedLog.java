@@ -33,7 +33,7 @@ final class SeaweedLog {
                 if (log.get() != '\n' || length < 0 || length > log.remaining()) return states;
                 addState(log.slice(log.position(), length), states);
                 log.position(log.position() + length);
-            } catch (IOException | NumberFormatException corrupt) {
+            } catch (IOException | NumberFormatException e) {
                 return states;
             }
         }

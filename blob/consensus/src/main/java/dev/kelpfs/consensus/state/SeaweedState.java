@@ -40,7 +40,7 @@ public record SeaweedState(String clusterId, long highestVolumeId) {
             try {
                 if (numbers.length != 2) return Optional.empty();
                 return Optional.of(new Name(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]), text));
-            } catch (NumberFormatException otherFile) {
+            } catch (NumberFormatException e) {
                 return Optional.empty();
             }
         }
@@ -65,8 +65,8 @@ public record SeaweedState(String clusterId, long highestVolumeId) {
                 SeaweedState later = of(Json.MAPPER.readTree(logged));
                 state = Optional.of(state.map(earlier -> earlier.with(later)).orElse(later));
             }
-        } catch (JacksonException unreadable) {
-            LOG.warn("{} contains a command that is not valid JSON; ignoring the rest of the log", log, unreadable);
+        } catch (JacksonException e) {
+            LOG.warn("{} contains a command that is not valid JSON; ignoring the rest of the log", log, e);
         }
         return state;
     }
@@ -116,7 +116,7 @@ public record SeaweedState(String clusterId, long highestVolumeId) {
             if (state.isString())
                 state = Json.MAPPER.readTree(Base64.getDecoder().decode(state.asString()));
             return Optional.of(of(state));
-        } catch (JacksonException | IllegalArgumentException unreadable) {
+        } catch (JacksonException | IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -63,9 +63,9 @@ final class SingleMasterFiles implements Closeable {
         LogFile.Opened opened = LogFile.open(disk, logPath);
         try {
             replay(opened, state, logPath);
-        } catch (IOException | RuntimeException failed) {
-            LogFile.closeAfter(opened.log(), failed);
-            throw failed;
+        } catch (IOException | RuntimeException e) {
+            LogFile.closeAfter(opened.log(), e);
+            throw e;
         }
         return new Loaded(new SingleMasterFiles(disk, directory, lock, opened.log()), state, opened.tailTruncated());
     }

@@ -29,8 +29,8 @@ public final class SnapshotFile {
     public static MasterSnapshot read(Disk disk, Path path) throws IOException {
         try {
             return MasterSnapshot.parseFrom(ChecksummedFile.read(disk, path, MAGIC, "a Kelp master snapshot"));
-        } catch (InvalidProtocolBufferException unreadable) {
-            throw new CorruptStateException(path, BODY_OFFSET, String.valueOf(unreadable.getMessage()));
+        } catch (InvalidProtocolBufferException e) {
+            throw new CorruptStateException(path, BODY_OFFSET, String.valueOf(e.getMessage()));
         }
     }
 }

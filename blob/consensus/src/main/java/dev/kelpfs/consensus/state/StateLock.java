@@ -30,8 +30,8 @@ public final class StateLock {
         while (true) {
             try {
                 return disk.lock(path, owner);
-            } catch (LockHeldException held) {
-                if (ticker.since(start).compareTo(TIMEOUT) >= 0) throw held;
+            } catch (LockHeldException e) {
+                if (ticker.since(start).compareTo(TIMEOUT) >= 0) throw e;
                 pause(path);
             }
         }
@@ -40,7 +40,7 @@ public final class StateLock {
     private static void pause(Path path) throws IOException {
         try {
             Thread.sleep(RETRY_DELAY_MILLIS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + path);
         }

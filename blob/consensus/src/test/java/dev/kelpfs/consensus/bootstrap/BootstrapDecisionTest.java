@@ -63,7 +63,7 @@ class BootstrapDecisionTest {
     @Test
     void foundingMemberJoinsItsCluster() {
         assertThat(next(empty(B, ALL), inCluster(A, ALL, Optional.empty(), 0)))
-                .isEqualTo(new Step.Belong(GROUP, List.of(member(A), member(B), member(C)), "c", 7));
+                .isEqualTo(new Step.JoinAsFounder(GROUP, List.of(member(A), member(B), member(C)), "c", 7));
     }
 
     @Test

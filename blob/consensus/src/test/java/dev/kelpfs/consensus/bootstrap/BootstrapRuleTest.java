@@ -66,7 +66,7 @@ class BootstrapRuleTest {
     }
 
     private static Step createsCluster(ServerAddress... members) {
-        return new Step.Found(
+        return new Step.CreateCluster(
                 GROUP, List.of(members).stream().map(BootstrapRuleTest::member).toList(), "", 0);
     }
 
@@ -135,12 +135,12 @@ class BootstrapRuleTest {
         MasterStatus first = withMajority(with(A, GROUP, fresh(A)));
         MasterStatus second = withMajority(with(B, OTHER, fresh(B)));
         assertThat(next(second, first))
-                .isEqualTo(new Step.Drop(
+                .isEqualTo(new Step.WithdrawEndorsement(
                         A.http() + " is creating the cluster; this master is abandoning its own attempt"));
         assertThat(reason(next(first, second))).contains("missing [" + C.http() + "]");
         assertThat(next(second, first, with(B, OTHER, fresh(C))))
                 .as("the founder with enough endorsements wins")
-                .isEqualTo(new Step.Found(OTHER, List.of(member(B), member(C)), "", 0));
+                .isEqualTo(new Step.CreateCluster(OTHER, List.of(member(B), member(C)), "", 0));
     }
 
     @Test
@@ -164,12 +164,12 @@ class BootstrapRuleTest {
     @Test
     void dropsEndorsementOfWithdrawnOrFailedFounder() {
         MasterStatus bound = with(A, GROUP, fresh(B));
-        assertThat(next(bound, fresh(A))).isInstanceOf(Step.Drop.class);
-        assertThat(next(bound, with(A, OTHER, fresh(A)))).isInstanceOf(Step.Drop.class);
-        assertThat(next(bound, with(C, OTHER, fresh(A)))).isInstanceOf(Step.Drop.class);
+        assertThat(next(bound, fresh(A))).isInstanceOf(Step.WithdrawEndorsement.class);
+        assertThat(next(bound, with(A, OTHER, fresh(A)))).isInstanceOf(Step.WithdrawEndorsement.class);
+        assertThat(next(bound, with(C, OTHER, fresh(A)))).isInstanceOf(Step.WithdrawEndorsement.class);
         MasterStatus lost =
                 new MasterStatus(new MasterMember(A, "second"), ALL, Optional.empty(), "", 0, true, Optional.empty());
-        assertThat(next(bound, lost, fresh(C))).isInstanceOf(Step.Drop.class);
+        assertThat(next(bound, lost, fresh(C))).isInstanceOf(Step.WithdrawEndorsement.class);
         assertThat(reason(next(bound, lost)))
                 .contains("directory has since been lost")
                 .contains("missing [" + C.http() + "], which may belong to its cluster")
@@ -195,7 +195,8 @@ class BootstrapRuleTest {
     @Test
     void inheritsSeaweedState() {
         Step founded = next(inheriting(A, "", 0), inheriting(B, "ref", 41), inheriting(C, "ref", 40));
-        assertThat(founded).isEqualTo(new Step.Found(GROUP, List.of(member(A), member(B), member(C)), "ref", 41));
+        assertThat(founded)
+                .isEqualTo(new Step.CreateCluster(GROUP, List.of(member(A), member(B), member(C)), "ref", 41));
     }
 
     @Test

@@ -76,7 +76,7 @@ final class BootstrapSimulation {
                         majorityIsEnough,
                         Optional.empty());
                 process = new BootstrapVote(disk, DIRECTORY, identity, standing, random);
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 die();
             }
         }
@@ -129,7 +129,7 @@ final class BootstrapSimulation {
             MasterStatus defaultValue = vote.status();
             try {
                 if (vote.identity().cluster().isEmpty()) defaultValue = vote.handleStatus(from);
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 defaultValue = vote.status();
             }
             if (disk.hasCrashed()) {
@@ -149,7 +149,7 @@ final class BootstrapSimulation {
             roundStatus = null;
             try {
                 vote.decide(then, responses);
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 // The master stops polling the others, but still responds to them.
                 discovering = false;
             }
@@ -280,8 +280,8 @@ final class BootstrapSimulation {
         }
         try {
             event.apply();
-        } catch (IOException impossible) {
-            throw new AssertionError("a fault-free disk failed", impossible);
+        } catch (IOException e) {
+            throw new AssertionError("a fault-free disk failed", e);
         }
     }
 

@@ -63,7 +63,7 @@ class BootstrapVoteTest {
             boolean failed = false;
             try {
                 assertThat(vote.handleStatus(founder).endorsement()).isEqualTo(founder.endorsement());
-            } catch (IOException badDisk) {
+            } catch (IOException e) {
                 failed = true;
                 failures++;
             }
@@ -87,8 +87,9 @@ class BootstrapVoteTest {
             BootstrapVote vote = open(disk);
             boolean failed = false;
             try {
-                assertThat(vote.decide(vote.status(), Map.of(A, withdrawn))).isInstanceOf(Step.Drop.class);
-            } catch (IOException badDisk) {
+                assertThat(vote.decide(vote.status(), Map.of(A, withdrawn)))
+                        .isInstanceOf(Step.WithdrawEndorsement.class);
+            } catch (IOException e) {
                 failed = true;
                 failures++;
             }
@@ -123,7 +124,7 @@ class BootstrapVoteTest {
         Endorsement own = proposing.endorsement().orElseThrow();
         assertThat(own.founder()).isEqualTo(proposing.self());
         assertThat(vote.decide(proposing, Map.of(C, status(C, "c").with(proposing.endorsement()))))
-                .isInstanceOf(Step.Found.class);
+                .isInstanceOf(Step.CreateCluster.class);
         assertThat(vote.identity().cluster().orElseThrow().group()).isEqualTo(own.group());
         MasterStatus founded = vote.handleStatus(founder);
         assertThat(founded.endorsement()).isEmpty();

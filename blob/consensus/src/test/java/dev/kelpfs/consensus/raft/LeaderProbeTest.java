@@ -2,7 +2,7 @@ package dev.kelpfs.consensus.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.consensus.raft.LeaderProbe.Followed;
+import dev.kelpfs.consensus.raft.LeaderProbe.WatchedLeader;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
@@ -33,14 +33,14 @@ class LeaderProbeTest {
     /** Other calls to the same server replace the channel after a failure. */
     @Test
     void keepsWatchingLeaderAfterBriefOutage() throws Exception {
-        BlockingQueue<Followed> gone = new LinkedBlockingQueue<>();
+        BlockingQueue<WatchedLeader> gone = new LinkedBlockingQueue<>();
         try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, handlers);
                 RpcChannels channels = new RpcChannels(runtime);
                 LeaderProbe probe = new LeaderProbe(channels, Duration.ofSeconds(10), gone::add)) {
             RpcServer server = serve(runtime, 0);
             ServerAddress address = new ServerAddress("127.0.0.1", 1, server.port());
-            probe.follow(new Followed(new MasterMember(address, "first").id(), 1));
+            probe.follow(new WatchedLeader(new MasterMember(address, "first").id(), 1));
             int detected = 0;
             // A connection that breaks immediately may go unnoticed.
             for (int round = 0; round < MAX_ROUNDS && detected < EXPECTED_DETECTIONS; round++) {

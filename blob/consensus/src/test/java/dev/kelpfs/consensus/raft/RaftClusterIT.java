@@ -171,7 +171,7 @@ class RaftClusterIT {
                 try {
                     leader.log.membership().transferTo(next.member, LIMIT);
                     Await.until("both nodes see the transfer", LIMIT, () -> next.isLeader() && !leader.isLeader());
-                } catch (IOException anotherLeads) {
+                } catch (IOException e) {
                     lost++;
                 }
             }

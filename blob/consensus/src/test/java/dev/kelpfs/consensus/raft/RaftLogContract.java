@@ -70,11 +70,11 @@ abstract class RaftLogContract extends StateLogContract {
                 }));
             }
             for (Future<?> each : all) each.get();
-        } catch (ExecutionException failed) {
-            throw new IOException("failed to close a master", failed.getCause());
-        } catch (InterruptedException interrupted) {
+        } catch (ExecutionException e) {
+            throw new IOException("failed to close a master", e.getCause());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while closing masters", interrupted);
+            throw new IOException("interrupted while closing masters", e);
         }
     }
 

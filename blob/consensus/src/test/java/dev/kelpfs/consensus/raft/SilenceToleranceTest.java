@@ -113,7 +113,7 @@ class SilenceToleranceTest {
     @Test
     void noGraceForDeadLeader() throws Exception {
         leaderIsSlow();
-        tolerance.leaderIsGone();
+        tolerance.leaderExited();
         assertThat(deliveredDuringSilence()).isEmpty();
     }
 

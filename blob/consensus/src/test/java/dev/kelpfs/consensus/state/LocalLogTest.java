@@ -166,8 +166,8 @@ class LocalLogTest extends StateLogContract {
                     highest = range.first() + range.count() - 1;
                 }
             }
-        } catch (ExecutionException | IOException crashed) {
-            assertThat(crashed).isNotInstanceOf(CorruptStateException.class);
+        } catch (ExecutionException | IOException e) {
+            assertThat(e).isNotInstanceOf(CorruptStateException.class);
         }
         return highest;
     }

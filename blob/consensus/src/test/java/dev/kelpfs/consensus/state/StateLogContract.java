@@ -141,7 +141,7 @@ public abstract class StateLogContract {
                     results.add(result);
                     try {
                         highest.accumulateAndGet(((ApplyResult.KeysReserved) get(result)).first(), Math::max);
-                    } catch (Exception rejected) {
+                    } catch (Exception e) {
                         return;
                     }
                 }
@@ -167,8 +167,8 @@ public abstract class StateLogContract {
         for (CompletableFuture<ApplyResult> result : results) {
             try {
                 assertThat(get(result)).isEqualTo(new ApplyResult.KeysReserved(++accepted, 1));
-            } catch (ExecutionException rejected) {
-                assertThat(rejected).hasCauseInstanceOf(NotCommittedException.class);
+            } catch (ExecutionException e) {
+                assertThat(e).hasCauseInstanceOf(NotCommittedException.class);
             }
         }
         assertThat(accepted).isPositive();

@@ -160,8 +160,8 @@ public final class CollectionRemover {
                 DeleteCollectionRequest.newBuilder().setCollection(collection).build();
         try {
             servers.call(holder, DEADLINE, "failed to delete the collection", stub -> stub.deleteCollection(request));
-        } catch (IOException failedServers) {
-            return String.valueOf(failedServers.getMessage());
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
         }
         topology.collectionRemoved(holder.nodeId(), collection);
         return "";
@@ -170,8 +170,8 @@ public final class CollectionRemover {
     private static String result(Future<String> deletion) throws InterruptedException {
         try {
             return deletion.get();
-        } catch (ExecutionException failedServers) {
-            return String.valueOf(failedServers.getCause());
+        } catch (ExecutionException e) {
+            return String.valueOf(e.getCause());
         }
     }
 }

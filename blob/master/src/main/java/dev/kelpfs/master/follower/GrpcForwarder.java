@@ -50,13 +50,13 @@ public final class GrpcForwarder {
      */
     public <Q, A> A forward(MethodDescriptor<Q, A> method, Q request, boolean idempotent) throws InterruptedException {
         try {
-            return waitQueue.atLeader(leader -> call(leader, method, request, idempotent));
-        } catch (LeaderWaitQueue.NoLeaderException noLeader) {
-            throw NotLeader.status(String.valueOf(noLeader.getMessage())).asRuntimeException();
-        } catch (InterruptedException | RuntimeException known) {
-            throw known;
-        } catch (Exception other) {
-            throw new IllegalStateException(other);
+            return waitQueue.callLeader(leader -> call(leader, method, request, idempotent));
+        } catch (LeaderWaitQueue.NoLeaderException e) {
+            throw NotLeader.status(String.valueOf(e.getMessage())).asRuntimeException();
+        } catch (InterruptedException | RuntimeException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -70,10 +70,10 @@ public final class GrpcForwarder {
         ListenableFuture<A> response = ClientCalls.futureUnaryCall(marked.newCall(method, options), request);
         try {
             return responseWaiter.await(leader, response, idempotent);
-        } catch (ExecutionException failed) {
-            throw outcome(failed, idempotent);
-        } catch (LeaderResponseWaiter.LeaderLostException lost) {
-            throw Status.DEADLINE_EXCEEDED.withDescription(lost.getMessage()).asRuntimeException();
+        } catch (ExecutionException e) {
+            throw outcome(e, idempotent);
+        } catch (LeaderResponseWaiter.LeaderLostException e) {
+            throw Status.DEADLINE_EXCEEDED.withDescription(e.getMessage()).asRuntimeException();
         }
     }
 

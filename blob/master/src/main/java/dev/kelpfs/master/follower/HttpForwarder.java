@@ -128,7 +128,7 @@ public final class HttpForwarder implements AutoCloseable {
         threads.execute(() -> {
             try {
                 pendingLeadership.await();
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 exchange.respond(unavailable("this master is shutting down"));
                 return;
             }
@@ -142,7 +142,7 @@ public final class HttpForwarder implements AutoCloseable {
      */
     public void warmUp() throws InterruptedException {
         try {
-            waitQueue.atLeader(leader -> {
+            waitQueue.callLeader(leader -> {
                 URI probeUri = URI.create(outgoing.scheme() + leader.address().http() + "/cluster/healthz");
                 return client().send(
                                 HttpRequest.newBuilder(probeUri)
@@ -150,8 +150,8 @@ public final class HttpForwarder implements AutoCloseable {
                                         .build(),
                                 BodyHandlers.discarding());
             });
-        } catch (InterruptedException stopping) {
-            throw stopping;
+        } catch (InterruptedException e) {
+            throw e;
         } catch (Exception failure) {
             LOG.debug("The leader did not respond to a liveness probe", failure);
         }
@@ -160,8 +160,8 @@ public final class HttpForwarder implements AutoCloseable {
     private void handleLocally(Exchange exchange) {
         try {
             if (!pendingLeadership.tryRespond(exchange)) toLeader(exchange);
-        } catch (Exception failed) {
-            exchange.fail(failed);
+        } catch (Exception e) {
+            exchange.fail(e);
         }
     }
 
@@ -178,11 +178,11 @@ public final class HttpForwarder implements AutoCloseable {
         boolean idempotent = isIdempotent(request.isRead(), request.path());
         Body body = Body.of(request);
         try {
-            return waitQueue.atLeader(leader -> forwardTo(leader, request, body, idempotent && body.isBuffered()));
-        } catch (LeaderWaitQueue.NoLeaderException noLeader) {
-            return unavailable(String.valueOf(noLeader.getMessage()));
-        } catch (LeaderResponseWaiter.LeaderLostException lost) {
-            return Response.error(502, String.valueOf(lost.getMessage()));
+            return waitQueue.callLeader(leader -> forwardTo(leader, request, body, idempotent && body.isBuffered()));
+        } catch (LeaderWaitQueue.NoLeaderException e) {
+            return unavailable(String.valueOf(e.getMessage()));
+        } catch (LeaderResponseWaiter.LeaderLostException e) {
+            return Response.error(502, String.valueOf(e.getMessage()));
         } catch (IOException failure) {
             return Response.error(
                     502,
@@ -258,8 +258,8 @@ public final class HttpForwarder implements AutoCloseable {
                     LeaderResponseWaiter.LeaderLostException {
         try {
             return responseWaiter.await(leader, client().sendAsync(request, BodyHandlers.ofInputStream()), idempotent);
-        } catch (ExecutionException failed) {
-            Throwable cause = failed.getCause();
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause();
             boolean notSent = body.isUnsent()
                     && (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException);
             if (notSent || (idempotent && cause instanceof IOException)) {

@@ -70,13 +70,13 @@ public final class LeaderResponseWaiter {
         try (LeaderTracker.Registration _ = leaderTracker.onChange(check)) {
             check.run();
             return response.get();
-        } catch (CancellationException leaderChanged) {
-            throw cancelled(leader, idempotent, leaderChanged);
-        } catch (ExecutionException failed) {
+        } catch (CancellationException e) {
+            throw cancelled(leader, idempotent, e);
+        } catch (ExecutionException e) {
             // Some futures report a cancellation as the cause of an ExecutionException.
-            if (failed.getCause() instanceof CancellationException leaderChanged)
+            if (e.getCause() instanceof CancellationException leaderChanged)
                 throw cancelled(leader, idempotent, leaderChanged);
-            throw failed;
+            throw e;
         }
     }
 
@@ -96,11 +96,11 @@ public final class LeaderResponseWaiter {
                         ticker.sleep(PROBE_INTERVAL);
                         if (!isLeader(master) && !response.isDone() && !isAlive.test(master)) response.cancel(true);
                     }
-                } catch (InterruptedException stopping) {
+                } catch (InterruptedException e) {
                     response.cancel(true);
                 }
             });
-        } catch (RejectedExecutionException stopping) {
+        } catch (RejectedExecutionException e) {
             response.cancel(true);
         }
     }

@@ -61,7 +61,7 @@ public final class LeaderWaitQueue {
          *
          * @throws RetryableException if the request failed and is either idempotent or known to have had no effect
          */
-        A at(Leader leader) throws Exception;
+        A sendTo(Leader leader) throws Exception;
     }
 
     /** Thrown when an attempt failed and is safe to retry. */
@@ -83,7 +83,7 @@ public final class LeaderWaitQueue {
     }
 
     /** Sends the request to the leader, failing over to the next leader until one responds or the time runs out. */
-    public <A> A atLeader(Attempt<A> request) throws Exception {
+    public <A> A callLeader(Attempt<A> request) throws Exception {
         if (!inFlight.tryAcquire()) {
             throw new NoLeaderException(
                     MAX_IN_FLIGHT + " requests are already in flight to the leader; try again shortly");
@@ -112,10 +112,10 @@ public final class LeaderWaitQueue {
             failed = null;
             if (leader.isEmpty()) continue;
             try {
-                return request.at(leader.get());
-            } catch (RetryableException retryable) {
+                return request.sendTo(leader.get());
+            } catch (RetryableException e) {
                 failed = leader.get();
-                reason = String.valueOf(retryable.getMessage());
+                reason = String.valueOf(e.getMessage());
             }
         }
     }
@@ -138,7 +138,7 @@ public final class LeaderWaitQueue {
     }
 
     private String failureMessage(String reason) {
-        String waitsFor = quorum.waitReason();
-        return reason + (waitsFor.isEmpty() ? "" : "; " + waitsFor) + "; try again shortly";
+        String waitReason = quorum.waitReason();
+        return reason + (waitReason.isEmpty() ? "" : "; " + waitReason) + "; try again shortly";
     }
 }

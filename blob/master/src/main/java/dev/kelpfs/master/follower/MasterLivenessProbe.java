@@ -25,8 +25,8 @@ public final class MasterLivenessProbe {
                     .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .ping(PingRequest.getDefaultInstance());
             return true;
-        } catch (StatusRuntimeException failed) {
-            Status.Code code = failed.getStatus().getCode();
+        } catch (StatusRuntimeException e) {
+            Status.Code code = e.getStatus().getCode();
             return code != Status.Code.UNAVAILABLE && code != Status.Code.DEADLINE_EXCEEDED;
         }
     }

@@ -57,7 +57,7 @@ public final class FollowerVolumeMap implements AutoCloseable {
 
     /** Looks up a volume in the local map without blocking. */
     public Found find(VolumeId volume) {
-        List<Location> servers = map.known(volume);
+        List<Location> servers = map.cachedLocations(volume);
         return servers.isEmpty()
                 ? new Found.Unknown("this master.follower does not know volume " + volume)
                 : found(servers);
@@ -73,10 +73,10 @@ public final class FollowerVolumeMap implements AutoCloseable {
         try {
             ClusterVolumeMap.LookupResult result = map.lookUp(volumes);
             return volume -> found(result, volume);
-        } catch (KelpException noMaster) {
+        } catch (KelpException e) {
             Found unknown =
                     new Found.Unknown("this master.follower does not know the volume, and the master lookup failed: "
-                            + noMaster.getMessage() + "; try again shortly");
+                            + e.getMessage() + "; try again shortly");
             return volume -> unknown;
         } finally {
             requests.release();

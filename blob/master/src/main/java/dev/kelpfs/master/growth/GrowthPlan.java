@@ -50,18 +50,18 @@ final class GrowthPlan {
         Set<Area> areas = candidates.stream()
                 .map(candidate -> area(candidate, byCenter))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
-        Set<Area> areasWithRoom = layout.areasWithSpace().stream()
+        Set<Area> areasWithSpace = layout.areasWithSpace().stream()
                 .map(area -> byCenter ? new Area(area.dataCenter(), "") : area)
                 .collect(Collectors.toSet());
-        int each = layout.requested() > 0
+        int volumesPerArea = layout.requested() > 0
                 ? Math.ceilDiv(layout.requested(), Math.max(1, areas.size()))
                 : Math.min(TOP_UP_VOLUMES, settings.volumesFor(replication.replicaCount()));
         for (Area area : areas) {
             PlacementConstraints constraints =
                     new PlacementConstraints(replication, layout.key().diskType(), area.dataCenter(), area.rack(), "");
-            boolean possible = !areasWithRoom.contains(area)
+            boolean possible = !areasWithSpace.contains(area)
                     && PlacementRule.choose(candidates, constraints, random) instanceof PlacementResult.Chosen;
-            if (possible) steps.add(new Step(constraints, each));
+            if (possible) steps.add(new Step(constraints, volumesPerArea));
         }
         return steps.isEmpty()
                 ? stepsForCriticalServers(layout, candidates, random)

@@ -37,8 +37,8 @@ public record GrowthReadiness(Duration returnWait, Duration adoptionWait, Durati
         return remaining(startupWait, facts.sinceLastServer);
     }
 
-    private static Duration remaining(Duration limit, Duration passed) {
-        Duration remaining = limit.minus(passed);
+    private static Duration remaining(Duration limit, Duration elapsed) {
+        Duration remaining = limit.minus(elapsed);
         return remaining.isNegative() ? Duration.ZERO : remaining;
     }
 }

@@ -183,11 +183,11 @@ public final class ProactiveGrowth implements AutoCloseable {
                 if (!isLeader.getAsBoolean() || settings.disabled()) continue;
                 try {
                     check(early);
-                } catch (RuntimeException bug) {
-                    LOG.error("Proactive growth check failed", bug);
+                } catch (RuntimeException e) {
+                    LOG.error("Proactive growth check failed", e);
                 }
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -213,21 +213,21 @@ public final class ProactiveGrowth implements AutoCloseable {
                 growths.add(threads.submit(() -> {
                     try {
                         grow(layout, early);
-                    } catch (InterruptedException stopping) {
+                    } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     } finally {
                         permits.release();
                     }
                 }));
-            } catch (RejectedExecutionException stopping) {
+            } catch (RejectedExecutionException e) {
                 return;
             }
         }
         for (Future<?> one : growths) {
             try {
                 one.get();
-            } catch (ExecutionException bug) {
-                LOG.error("Proactive growth failed", bug.getCause());
+            } catch (ExecutionException e) {
+                LOG.error("Proactive growth failed", e.getCause());
             }
         }
     }

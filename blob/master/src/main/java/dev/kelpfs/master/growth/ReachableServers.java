@@ -68,19 +68,19 @@ final class ReachableServers {
     /** Chooses servers for up to the given number of volumes. */
     Placement reserve(GrowthRequest request, int volumes) throws InterruptedException {
         List<List<CandidateNode>> placements = new ArrayList<>();
-        Map<String, String> avoided = new LinkedHashMap<>();
+        Map<String, String> excluded = new LinkedHashMap<>();
         for (int choices = 0; ; choices++) {
-            PlacementResult last = choose(request, volumes, avoided, placements);
+            PlacementResult last = choose(request, volumes, excluded, placements);
             Map<String, String> unresponsive = unresponsive(placements);
             if (unresponsive.isEmpty()) return new Placement(placements, last);
-            avoided.putAll(unresponsive);
+            excluded.putAll(unresponsive);
             List<List<CandidateNode>> bad = placements.stream()
                     .filter(servers -> servers.stream().anyMatch(server -> unresponsive.containsKey(server.nodeId())))
                     .toList();
             bad.forEach(servers -> topology.release(request.key().diskType(), servers));
             placements.removeAll(bad);
             if (choices == MAX_PLACEMENT_RETRIES)
-                return new Placement(placements, PlacementResult.Unavailable.ofServers(avoided.values()));
+                return new Placement(placements, PlacementResult.Unavailable.ofServers(excluded.values()));
         }
     }
 
@@ -91,13 +91,13 @@ final class ReachableServers {
      * @return the last result, which is a failure if there are too few placements
      */
     private PlacementResult choose(
-            GrowthRequest request, int volumes, Map<String, String> avoided, List<List<CandidateNode>> placements) {
+            GrowthRequest request, int volumes, Map<String, String> excluded, List<List<CandidateNode>> placements) {
         while (true) {
             PlacementResult choice = topology.reserve(
                     request.key().diskType(),
                     candidates -> PlacementRule.choose(
                             candidates.stream()
-                                    .map(candidate -> withFailure(candidate, avoided))
+                                    .map(candidate -> withFailure(candidate, excluded))
                                     .toList(),
                             request.constraints(),
                             random));
@@ -111,13 +111,13 @@ final class ReachableServers {
      * Marks the candidate as unresponsive if it failed a probe during this request, or is in backoff after an earlier
      * failure.
      */
-    private CandidateNode withFailure(CandidateNode candidate, Map<String, String> avoided) {
+    private CandidateNode withFailure(CandidateNode candidate, Map<String, String> excluded) {
         if (candidate.availableSlots() <= 0) return candidate;
         Optional<String> failure =
-                Optional.ofNullable(avoided.get(candidate.nodeId())).or(() -> backoff.reason(candidate.nodeId()));
+                Optional.ofNullable(excluded.get(candidate.nodeId())).or(() -> backoff.reason(candidate.nodeId()));
         if (failure.isEmpty()) return candidate;
         // Exclude the server for the rest of this request, even if its backoff expires.
-        avoided.put(candidate.nodeId(), failure.get());
+        excluded.put(candidate.nodeId(), failure.get());
         return new CandidateNode(
                 candidate.nodeId(),
                 candidate.dataCenter(),
@@ -151,8 +151,8 @@ final class ReachableServers {
     static String outcome(Future<String> task) throws InterruptedException {
         try {
             return task.get();
-        } catch (ExecutionException failed) {
-            return String.valueOf(failed.getCause());
+        } catch (ExecutionException e) {
+            return String.valueOf(e.getCause());
         }
     }
 }

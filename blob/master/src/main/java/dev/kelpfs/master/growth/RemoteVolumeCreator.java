@@ -39,9 +39,9 @@ public final class RemoteVolumeCreator implements VolumeCreator {
     public void checkReachable(NodeLocation server) throws IOException {
         try {
             ping(server);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             // The timeout may have been caused by a pause on this master, so try once more.
-            if (Status.fromThrowable(failed.getCause()).getCode() != Status.Code.DEADLINE_EXCEEDED) throw failed;
+            if (Status.fromThrowable(e.getCause()).getCode() != Status.Code.DEADLINE_EXCEEDED) throw e;
             ping(server);
         }
     }
@@ -50,11 +50,11 @@ public final class RemoteVolumeCreator implements VolumeCreator {
         try {
             servers.call(
                     server, PING_DEADLINE, "is not responding", stub -> stub.ping(PingRequest.getDefaultInstance()));
-        } catch (IOException failed) {
+        } catch (IOException e) {
             // UNIMPLEMENTED still proves that the server is reachable.
-            boolean responded = failed.getCause() instanceof StatusRuntimeException rpcFailure
+            boolean responded = e.getCause() instanceof StatusRuntimeException rpcFailure
                     && rpcFailure.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-            if (!responded) throw failed;
+            if (!responded) throw e;
         }
     }
 

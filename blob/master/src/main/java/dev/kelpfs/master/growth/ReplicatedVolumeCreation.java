@@ -92,8 +92,8 @@ public final class ReplicatedVolumeCreation {
         try {
             creator.checkReachable(location.get());
             return "";
-        } catch (IOException failed) {
-            String reason = String.valueOf(failed.getMessage());
+        } catch (IOException e) {
+            String reason = String.valueOf(e.getMessage());
             backoff.failed(nodeId, startNanos, reason);
             return reason;
         }
@@ -128,8 +128,8 @@ public final class ReplicatedVolumeCreation {
                             .setMemoryMapMaxSizeMb(request.memoryMapMaxSizeMib())
                             .setVersion(RECORD_VERSION)
                             .build());
-        } catch (IOException failed) {
-            String reason = String.valueOf(failed.getMessage());
+        } catch (IOException e) {
+            String reason = String.valueOf(e.getMessage());
             backoff.failed(server.nodeId(), startNanos, reason);
             return reason;
         }
@@ -140,12 +140,12 @@ public final class ReplicatedVolumeCreation {
     private void removeReplica(NodeLocation server, VolumeId id) {
         try {
             creator.remove(server, id);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             LOG.warn(
                     "Failed to delete incomplete volume {} on {}; it is empty and unused: {}",
                     id,
                     server.nodeId(),
-                    failed.getMessage());
+                    e.getMessage());
         }
     }
 

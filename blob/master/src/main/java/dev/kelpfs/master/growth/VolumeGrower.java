@@ -146,7 +146,7 @@ public final class VolumeGrower {
         }
         try {
             threads.execute(() -> run(growth));
-        } catch (RejectedExecutionException stopping) {
+        } catch (RejectedExecutionException e) {
             end(growth, new Growth.Result.Failed("this master is shutting down"));
         }
         return growth;
@@ -211,7 +211,7 @@ public final class VolumeGrower {
         LayoutKey key = request.key();
         int missing = settings.volumesFor(key.replication().replicaCount())
                 - topology.writable(key).size();
-        if (missing <= 0 || settings.disabled() || !beginsWithOne(key) || failedRecently(key)) return;
+        if (missing <= 0 || settings.disabled() || !startsWithSingleVolume(key) || failedRecently(key)) return;
         synchronized (running) {
             if (isGrowing(key) || beingDeleted.contains(key.collection().text())) return;
             int volumes = (int) Math.min(missing, freeSlotShare(key));
@@ -225,7 +225,7 @@ public final class VolumeGrower {
      * Returns whether a layout starts with a single volume, so that many small collections do not use up all slots. The
      * default collection without a TTL is exempt, because it is often the only collection.
      */
-    private static boolean beginsWithOne(LayoutKey key) {
+    private static boolean startsWithSingleVolume(LayoutKey key) {
         return !key.collection().equals(CollectionName.DEFAULT) || !key.ttl().isNone();
     }
 
@@ -256,13 +256,13 @@ public final class VolumeGrower {
             expectedServers.awaitReady(request.key());
             boolean isNeeded = request.evenIfWritable() || !hasSpace(request);
             result = isNeeded ? create(growth) : new Growth.Result.Grown(0, 0, "");
-        } catch (NotCommittedException notCommitted) {
-            result = new Growth.Result.Failed("failed to reserve volume ids: " + notCommitted.getMessage());
-        } catch (InterruptedException stopping) {
+        } catch (NotCommittedException e) {
+            result = new Growth.Result.Failed("failed to reserve volume ids: " + e.getMessage());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             result = new Growth.Result.Failed("this master is shutting down");
-        } catch (RuntimeException bug) {
-            LOG.error("Growth of {} failed", request, bug);
+        } catch (RuntimeException e) {
+            LOG.error("Growth of {} failed", request, e);
             result = new Growth.Result.Failed("internal error; see the master's log for details");
         }
         end(growth, result);
@@ -308,7 +308,7 @@ public final class VolumeGrower {
 
     private Growth.Result create(Growth growth) throws NotCommittedException, InterruptedException {
         GrowthRequest request = growth.request();
-        if (request.volumes() == 0 && beginsWithOne(request.key()) && !topology.hasVolumes(request.key()))
+        if (request.volumes() == 0 && startsWithSingleVolume(request.key()) && !topology.hasVolumes(request.key()))
             return create(growth, 1);
         int maxVolumes = request.volumes() > 0
                 ? request.volumes()

@@ -34,8 +34,8 @@ final class AssignHandler {
         AssignOptions options;
         try {
             options = form(parameters).read(defaults);
-        } catch (IllegalArgumentException unreadable) {
-            exchange.respond(error(406, String.valueOf(unreadable.getMessage()), parameters));
+        } catch (IllegalArgumentException e) {
+            exchange.respond(error(406, String.valueOf(e.getMessage()), parameters));
             return;
         }
         Optional<AssignOutcome.Assigned> now = assigner.assignNow(options);

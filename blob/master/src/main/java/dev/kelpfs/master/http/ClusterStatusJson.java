@@ -20,12 +20,12 @@ final class ClusterStatusJson {
      * @param waitReason why this master cannot participate in the cluster or needs operator action, or empty if there
      *     is no problem
      */
-    static String of(LeadershipStatus leadership, String waitsFor) {
+    static String of(LeadershipStatus leadership, String waitReason) {
         boolean leads = leadership.isLeader();
         List<MemberProgress> masters = leadership.masters();
         return JsonObject.of(json -> {
             if (leads) json.put("IsLeader", true);
-            json.putIfAny(
+            json.putIfPresent(
                     "Leader",
                     leadership.leader().map(ServerAddress::withBothPorts).orElse(""));
             List<String> others = masters.stream()
@@ -34,7 +34,7 @@ final class ClusterStatusJson {
                     .map(other -> '"' + other.withBothPorts() + '"')
                     .toList();
             if (!others.isEmpty()) json.raw("Peers", JsonText.array(others));
-            json.putIfAny("MaxVolumeId", leadership.highestVolumeId());
+            json.putIfPresent("MaxVolumeId", leadership.highestVolumeId());
             json.put("Term", leadership.term());
             if (leads) json.put("LeadsForSeconds", leadership.leaderAge().toSeconds());
             if (leads && !masters.isEmpty())
@@ -42,7 +42,7 @@ final class ClusterStatusJson {
                         "Masters",
                         JsonText.array(
                                 masters.stream().map(ClusterStatusJson::master).toList()));
-            json.putIfAny("WaitsFor", waitsFor);
+            json.putIfPresent("WaitsFor", waitReason);
         });
     }
 

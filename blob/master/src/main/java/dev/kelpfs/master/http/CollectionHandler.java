@@ -45,7 +45,8 @@ final class CollectionHandler {
         if (absent.isEmpty()) return MasterResponses.error(400, "collection " + name + " does not exist", parameters);
         return MasterResponses.error(
                         503,
-                        "collection " + name + " is stored only on disconnected servers (" + String.join(", ", absent) + "); start one of them",
+                        "collection " + name + " is stored only on disconnected servers (" + String.join(", ", absent)
+                                + "); start one of them",
                         parameters)
                 .header("Retry-After", "1");
     }

@@ -75,16 +75,16 @@ public final class FollowerRoutes {
         if (!parts.api)
             return routes.fallback(exchange -> exchange.respond(Response.error(404, "404 page not found")))
                     .build();
-        EventLoopHandler atLeader = parts.forward::forward;
-        return routes.any("/dir/assign", atLeader)
+        EventLoopHandler forwardToLeader = parts.forward::forward;
+        return routes.any("/dir/assign", forwardToLeader)
                 .any("/dir/lookup", this::lookup)
-                .any("/dir/status", atLeader)
-                .any("/vol/status", atLeader)
-                .any("/vol/grow", atLeader)
-                .any("/vol/vacuum", atLeader)
-                .any("/collection/info", atLeader)
-                .any("/col/delete", atLeader)
-                .any("/submit", atLeader)
+                .any("/dir/status", forwardToLeader)
+                .any("/vol/status", forwardToLeader)
+                .any("/vol/grow", forwardToLeader)
+                .any("/vol/vacuum", forwardToLeader)
+                .any("/collection/info", forwardToLeader)
+                .any("/col/delete", forwardToLeader)
+                .any("/submit", forwardToLeader)
                 .fallback(this::redirect)
                 .build();
     }

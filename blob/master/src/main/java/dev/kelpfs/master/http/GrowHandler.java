@@ -35,8 +35,8 @@ final class GrowHandler {
             count = count(parameters);
             AssignParameters form = AssignHandler.form(parameters);
             request = withCount(form, (int) count).readGrowth(defaults);
-        } catch (IllegalArgumentException unreadable) {
-            return MasterResponses.error(406, String.valueOf(unreadable.getMessage()), parameters);
+        } catch (IllegalArgumentException e) {
+            return MasterResponses.error(406, String.valueOf(e.getMessage()), parameters);
         }
         if (count == 0) return grown(0, parameters);
         long free = topology.candidates(request.key().diskType()).stream()
@@ -75,8 +75,8 @@ final class GrowHandler {
         OptionalLong count;
         try {
             count = parameters.number("count");
-        } catch (IllegalArgumentException unreadable) {
-            throw new IllegalArgumentException("can not parse parameter count " + text, unreadable);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("can not parse parameter count " + text, e);
         }
         if (count.isEmpty() || count.getAsLong() < 0)
             throw new IllegalArgumentException("can not parse parameter count " + text);

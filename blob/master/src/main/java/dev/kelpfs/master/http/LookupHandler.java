@@ -159,8 +159,8 @@ final class LookupHandler {
     }
 
     private static Response notFound(String requested, String reason, MasterParameters parameters) {
-        String json =
-                JsonObject.of(body -> body.putIfAny("volumeOrFileId", requested).put("error", reason));
+        String json = JsonObject.of(
+                body -> body.putIfPresent("volumeOrFileId", requested).put("error", reason));
         return MasterResponses.json(404, json, parameters);
     }
 
@@ -169,10 +169,10 @@ final class LookupHandler {
     }
 
     private static String location(NodeLocation location) {
-        return JsonObject.of(json -> json.putIfAny("url", location.url())
-                .putIfAny("publicUrl", location.publicUrl())
-                .putIfAny("dataCenter", location.dataCenter())
-                .putIfAny("grpcPort", location.grpcPort()));
+        return JsonObject.of(json -> json.putIfPresent("url", location.url())
+                .putIfPresent("publicUrl", location.publicUrl())
+                .putIfPresent("dataCenter", location.dataCenter())
+                .putIfPresent("grpcPort", location.grpcPort()));
     }
 
     private static Optional<VolumeId> volumeId(String text) {
@@ -180,7 +180,7 @@ final class LookupHandler {
             VolumeId id = VolumeId.parse(text);
             // Reject values that overflow 32 bits, since truncation would select a different volume.
             return Long.parseUnsignedLong(text) == id.value() ? Optional.of(id) : Optional.empty();
-        } catch (IllegalArgumentException notANumber) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -80,14 +80,14 @@ public final class MasterFollowerRoutes {
                                 MasterResponses.json(200, status(), MasterParameters.of(exchange.request()))))
                 .get("/", exchange -> exchange.respond(page()))
                 .get("/ui/index.html", exchange -> exchange.respond(page()))
-                .any("/dir/lookup", ParameterHandler.at(this::lookup));
+                .any("/dir/lookup", ParameterHandler.wrap(this::lookup));
         for (String path : MASTER_ONLY) {
             routes.any(
                     path,
                     exchange -> exchange.respond(
                             MasterResponses.error(406, unsupportedMessage(), MasterParameters.of(exchange.request()))));
         }
-        return routes.fallback(ParameterHandler.at(this::redirect)).build();
+        return routes.fallback(ParameterHandler.wrap(this::redirect)).build();
     }
 
     private void lookup(Exchange exchange, MasterParameters parameters) {
@@ -126,7 +126,7 @@ public final class MasterFollowerRoutes {
         FollowerVolumeMap volumes = parts.volumes;
         return JsonObject.of(json -> {
             json.put("Kind", "master.follower");
-            json.putIfAny(
+            json.putIfPresent(
                     "Leader", volumes.leader().map(ServerAddress::withBothPorts).orElse(""));
             json.raw(
                     "Masters",

@@ -88,8 +88,8 @@ record MasterParameters(Query query, Map<String, String> form) {
                 String value = part.get().data().toString(StandardCharsets.UTF_8);
                 part.get().headers().name().ifPresent(name -> fields.putIfAbsent(name, value));
             }
-        } catch (IOException malformed) {
-            throw new HttpException(400, "malformed form: " + malformed.getMessage());
+        } catch (IOException e) {
+            throw new HttpException(400, "malformed form: " + e.getMessage());
         }
     }
 
@@ -123,9 +123,9 @@ record MasterParameters(Query query, Map<String, String> form) {
      *
      * @throws IllegalArgumentException if the value is not a non-negative number
      */
-    long unsigned(String name, long otherwise) {
+    long unsigned(String name, long defaultValue) {
         OptionalLong number = number(name);
-        if (number.orElse(0) >= 0) return number.orElse(otherwise);
+        if (number.orElse(0) >= 0) return number.orElse(defaultValue);
         throw new IllegalArgumentException("parameter " + name + " must not be negative, got \"" + text(name) + "\"");
     }
 
@@ -139,9 +139,8 @@ record MasterParameters(Query query, Map<String, String> form) {
         if (text.isEmpty()) return OptionalLong.empty();
         try {
             return OptionalLong.of(Long.parseLong(text));
-        } catch (NumberFormatException unreadable) {
-            throw new IllegalArgumentException(
-                    "parameter " + name + " must be a number, got \"" + text + "\"", unreadable);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("parameter " + name + " must be a number, got \"" + text + "\"", e);
         }
     }
 }

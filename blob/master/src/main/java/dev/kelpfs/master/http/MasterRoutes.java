@@ -90,7 +90,7 @@ public final class MasterRoutes {
         Routes.Builder routes = Routes.builder()
                 .get("/healthz", exchange -> exchange.respond(Response.of(200)))
                 .get("/readyz", exchange -> exchange.respond(ready()))
-                .get("/cluster/status", ParameterHandler.at(this::clusterStatus))
+                .get("/cluster/status", ParameterHandler.wrap(this::clusterStatus))
                 .any("/cluster/status", exchange -> exchange.respond(MasterResponses.readOnly()))
                 .get("/cluster/healthz", exchange -> exchange.respond(ready()))
                 .any("/cluster/healthz", exchange -> exchange.respond(MasterResponses.readOnly()))
@@ -100,16 +100,16 @@ public final class MasterRoutes {
         if (!parts.api)
             return routes.fallback(exchange -> exchange.respond(Response.error(404, "404 page not found")))
                     .build();
-        return routes.any("/dir/assign", ParameterHandler.at(assign::handle))
-                .any("/dir/lookup", ParameterHandler.at(responding(lookup::lookup)))
-                .any("/dir/status", ParameterHandler.at(blocking(this::directoryStatus)))
-                .any("/vol/status", ParameterHandler.at(blocking(this::volumeStatus)))
-                .any("/vol/grow", ParameterHandler.at(blocking(grow::grow)))
-                .any("/collection/info", ParameterHandler.at(blocking(collection::info)))
-                .any("/vol/vacuum", ParameterHandler.at(blocking(vacuum::vacuum)))
-                .any("/col/delete", ParameterHandler.at(blocking(collection::delete)))
+        return routes.any("/dir/assign", ParameterHandler.wrap(assign::handle))
+                .any("/dir/lookup", ParameterHandler.wrap(responding(lookup::lookup)))
+                .any("/dir/status", ParameterHandler.wrap(blocking(this::directoryStatus)))
+                .any("/vol/status", ParameterHandler.wrap(blocking(this::volumeStatus)))
+                .any("/vol/grow", ParameterHandler.wrap(blocking(grow::grow)))
+                .any("/collection/info", ParameterHandler.wrap(blocking(collection::info)))
+                .any("/vol/vacuum", ParameterHandler.wrap(blocking(vacuum::vacuum)))
+                .any("/col/delete", ParameterHandler.wrap(blocking(collection::delete)))
                 .any("/submit", submit::handle)
-                .fallback(ParameterHandler.at(
+                .fallback(ParameterHandler.wrap(
                         (exchange, parameters) -> exchange.respond(lookup.redirect(exchange.request(), parameters))))
                 .build();
     }

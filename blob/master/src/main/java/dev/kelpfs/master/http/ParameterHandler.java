@@ -14,7 +14,7 @@ interface ParameterHandler {
     void handle(Exchange exchange, MasterParameters parameters) throws Exception;
 
     /** Wraps a handler so that the request's parameters, including any form body, are parsed first. */
-    static EventLoopHandler at(ParameterHandler handler) {
+    static EventLoopHandler wrap(ParameterHandler handler) {
         return exchange -> {
             Request request = exchange.request();
             if (!hasForm(request)) {
@@ -24,10 +24,10 @@ interface ParameterHandler {
             exchange.collect(MAX_FORM_BYTES, body -> {
                 try {
                     handler.handle(exchange, MasterParameters.of(request, body));
-                } catch (RuntimeException unchecked) {
-                    throw unchecked;
-                } catch (Exception checked) {
-                    throw new HttpException(500, String.valueOf(checked.getMessage()));
+                } catch (RuntimeException e) {
+                    throw e;
+                } catch (Exception e) {
+                    throw new HttpException(500, String.valueOf(e.getMessage()));
                 }
             });
         };

@@ -23,7 +23,7 @@ final class StatusPage {
     private final LeadershipStatus leadership;
     private final LiveTopology topology;
     private final long sizeLimitMib;
-    private final Supplier<String> waitsFor;
+    private final Supplier<String> waitReason;
     private final Supplier<List<AutomaticRepair>> repairs;
 
     /**
@@ -36,20 +36,20 @@ final class StatusPage {
             LeadershipStatus leadership,
             LiveTopology topology,
             long sizeLimitMib,
-            Supplier<String> waitsFor,
+            Supplier<String> waitReason,
             Supplier<List<AutomaticRepair>> repairs) {
         this.repairs = repairs;
         this.leadership = leadership;
         this.topology = topology;
         this.sizeLimitMib = sizeLimitMib;
-        this.waitsFor = waitsFor;
+        this.waitReason = waitReason;
     }
 
     Response response() {
         List<NodeSummary> nodes = topology.nodes();
         long max = nodes.stream().mapToLong(NodeSummary::maxVolumes).sum();
         long free = nodes.stream().mapToLong(NodeSummary::freeSlots).sum();
-        String waiting = waitsFor.get();
+        String waiting = waitReason.get();
         HtmlPage page = new HtmlPage("Kelp master " + leadership.address().http())
                 .table()
                 .titledRow("Version", KelpVersion.full())

@@ -89,9 +89,8 @@ final class SubmitHandler {
         AssignOptions options;
         try {
             options = AssignHandler.form(parameters).read(defaults);
-        } catch (IllegalArgumentException unreadable) {
-            return MasterResponses.error(
-                    500, "rpc error: code = Unknown desc = " + unreadable.getMessage(), parameters);
+        } catch (IllegalArgumentException e) {
+            return MasterResponses.error(500, "rpc error: code = Unknown desc = " + e.getMessage(), parameters);
         }
         return switch (assign(request, options)) {
             case AssignOutcome.Assigned assigned -> store(request, file, assigned, parameters);
@@ -107,10 +106,10 @@ final class SubmitHandler {
         long startNanos = ticker.nanos();
         while (true) {
             AssignOutcome outcome = assigner.assign(options, request::isAbandoned);
-            boolean again = outcome instanceof AssignOutcome.RetryLater
+            boolean shouldRetry = outcome instanceof AssignOutcome.RetryLater
                     && ticker.since(startNanos).compareTo(ASSIGN_BUDGET) < 0
                     && !request.isAbandoned();
-            if (!again) return outcome;
+            if (!shouldRetry) return outcome;
             TimeUnit.SECONDS.sleep(((AssignOutcome.RetryLater) outcome).afterSeconds());
         }
     }
@@ -124,10 +123,10 @@ final class SubmitHandler {
         UploadForwarder.Stored stored;
         try {
             stored = relay.send(file, target, tokens.sign(fid, 1), pairs(request), MAX_BYTES);
-        } catch (RequestBodyException fromClient) {
-            throw fromClient;
-        } catch (IOException failed) {
-            return MasterResponses.error(500, String.valueOf(failed.getMessage()), parameters);
+        } catch (RequestBodyException e) {
+            throw e;
+        } catch (IOException e) {
+            return MasterResponses.error(500, String.valueOf(e.getMessage()), parameters);
         }
         return MasterResponses.json(
                 201,

@@ -27,9 +27,9 @@ import java.util.Optional;
  */
 record SubmittedFile(String name, String mime, String encoding, String md5, BodyReader content) {
     private static final String FORM_FIELDS = "application/x-www-form-urlencoded";
-    private static final String NAMELESS = "submit";
+    private static final String DEFAULT_FILE_NAME = "submit";
     /** Maximum size of an unnamed part, which is buffered while the following parts are read. */
-    private static final int MAX_NAMELESS_BYTES = 1 << 20;
+    private static final int MAX_UNNAMED_PART_BYTES = 1 << 20;
 
     private static final int BUFFER_BYTES = 16 << 10;
 
@@ -55,7 +55,7 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
                 .orElse(Map.of()));
         String encoding = request.header(HttpHeaderNames.CONTENT_ENCODING).orElse("");
         return new SubmittedFile(
-                headers.fileName().orElse(NAMELESS), type, encoding, md5(request, headers), request.body());
+                headers.fileName().orElse(DEFAULT_FILE_NAME), type, encoding, md5(request, headers), request.body());
     }
 
     private static SubmittedFile ofForm(Request request, Boundary boundary) throws IOException {
@@ -65,12 +65,12 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
                         new HttpException(400, "the multipart body has no parts; expected a part containing the file"));
         if (first.fileName().isPresent()) return ofPart(request, first, onlyFile(parts));
         FileFormRules.requireOtherField(first);
-        byte[] nameless = readNameless(parts);
+        byte[] unnamedPart = readUnnamedPart(parts);
         for (Optional<PartHeaders> next = parts.nextPart(); next.isPresent(); next = parts.nextPart()) {
             if (next.get().fileName().isPresent()) return ofPart(request, next.get(), onlyFile(parts));
             FileFormRules.requireOtherField(next.get());
         }
-        ByteBuffer left = ByteBuffer.wrap(nameless);
+        ByteBuffer left = ByteBuffer.wrap(unnamedPart);
         return ofPart(request, first, target -> take(left, target));
     }
 
@@ -102,16 +102,16 @@ record SubmittedFile(String name, String mime, String encoding, String md5, Body
         };
     }
 
-    private static byte[] readNameless(BodyReader part) throws IOException {
+    private static byte[] readUnnamedPart(BodyReader part) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
         while (part.read(buffer) != BodyReader.END) {
             bytes.write(buffer.array(), 0, buffer.position());
             buffer.clear();
-            if (bytes.size() > MAX_NAMELESS_BYTES) {
+            if (bytes.size() > MAX_UNNAMED_PART_BYTES) {
                 throw new HttpException(
                         400,
-                        "the first form part has no file name and exceeds " + MAX_NAMELESS_BYTES
+                        "the first form part has no file name and exceeds " + MAX_UNNAMED_PART_BYTES
                                 + " bytes; give the file a name (filename=\"...\" in its Content-Disposition)");
             }
         }

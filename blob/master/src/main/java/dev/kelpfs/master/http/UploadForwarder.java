@@ -87,10 +87,10 @@ public final class UploadForwarder implements AutoCloseable {
         HttpResponse<byte[]> response;
         try {
             response = client().send(request.build(), BodyHandlers.ofByteArray());
-        } catch (IOException failed) {
+        } catch (IOException e) {
             IOException reason = content.failure;
             if (reason != null) throw reason;
-            throw new IOException("upload to " + target + ": " + failed, failed);
+            throw new IOException("upload to " + target + ": " + e, e);
         }
         IOException failure = content.failure;
         if (failure != null) throw failure;
@@ -103,9 +103,9 @@ public final class UploadForwarder implements AutoCloseable {
             // Create the mapper per call: doing so at startup would slow the master down, and the cost is negligible
             // next to an upload.
             json = new ObjectMapper().readTree(response.body());
-        } catch (JacksonException unreadable) {
+        } catch (JacksonException e) {
             throw new IOException(
-                    "upload to " + target + ": the " + response.statusCode() + " response is not JSON", unreadable);
+                    "upload to " + target + ": the " + response.statusCode() + " response is not JSON", e);
         }
         if (response.statusCode() >= SUCCESS_END || json.hasNonNull("error")) {
             throw new IOException("upload to " + target + ": " + response.statusCode() + " "
@@ -185,9 +185,9 @@ public final class UploadForwarder implements AutoCloseable {
                 read += bytes;
                 if (read > maxBytes) throw new RequestBodyException(400, tooLarge(maxBytes));
                 return bytes;
-            } catch (IOException failed) {
-                failure = failed;
-                throw failed;
+            } catch (IOException e) {
+                failure = e;
+                throw e;
             }
         }
     }

@@ -42,8 +42,8 @@ final class VacuumHandler {
             parameters.validate();
             requireWholeCluster(parameters);
             threshold = threshold(parameters.text("garbageThreshold"));
-        } catch (IllegalArgumentException invalid) {
-            return MasterResponses.error(406, String.valueOf(invalid.getMessage()), parameters);
+        } catch (IllegalArgumentException e) {
+            return MasterResponses.error(406, String.valueOf(e.getMessage()), parameters);
         }
         Future<Optional<Vacuumer.Summary>> sweep = threads.submit(() -> vacuumer.sweep(threshold));
         try {
@@ -52,8 +52,8 @@ final class VacuumHandler {
             boolean failed =
                     summary.filter(known -> !known.failures().isEmpty()).isPresent();
             return failed ? MasterResponses.error(500, summary.get().describe(), parameters) : status.apply(parameters);
-        } catch (ExecutionException bug) {
-            throw new IllegalStateException("vacuum sweep failed", bug.getCause());
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("vacuum sweep failed", e.getCause());
         }
     }
 
@@ -72,8 +72,8 @@ final class VacuumHandler {
         double threshold;
         try {
             threshold = Double.parseDouble(text);
-        } catch (NumberFormatException invalid) {
-            throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number", invalid);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("garbageThreshold " + text + " is not a valid float number", e);
         }
         if (!(threshold >= 0 && threshold <= 1)) {
             throw new IllegalArgumentException(

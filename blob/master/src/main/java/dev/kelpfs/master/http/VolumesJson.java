@@ -56,9 +56,9 @@ final class VolumesJson {
                 .put("RemoteStorageName", volume.getRemoteStorageName())
                 .raw(
                         "ReplicaPlacement",
-                        JsonObject.of(digits -> digits.putIfAny("node", placement.otherServers())
-                                .putIfAny("rack", placement.otherRacks())
-                                .putIfAny("dc", placement.otherDataCenters())))
+                        JsonObject.of(digits -> digits.putIfPresent("node", placement.otherServers())
+                                .putIfPresent("rack", placement.otherRacks())
+                                .putIfPresent("dc", placement.otherDataCenters())))
                 .raw(
                         "Ttl",
                         JsonObject.of(parts -> parts.put("Count", ttl.count()).put("Unit", ttl.unitCode())))

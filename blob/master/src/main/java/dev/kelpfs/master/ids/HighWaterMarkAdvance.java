@@ -79,7 +79,7 @@ final class HighWaterMarkAdvance {
         }
         try {
             pending.get();
-        } catch (ExecutionException logged) {
+        } catch (ExecutionException e) {
             return false;
         }
         return log.read(committed::applyAsLong) >= mark;

@@ -47,9 +47,9 @@ public final class VolumeIds {
         try {
             applied = log.propose(StateCommands.reserveVolumeIds(count, highWaterMark.get()))
                     .get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof NotCommittedException known) throw known;
-            throw new IllegalStateException("unexpected state log failure", failed);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof NotCommittedException known) throw known;
+            throw new IllegalStateException("unexpected state log failure", e);
         }
         if (applied instanceof ApplyResult.VolumeIdsReserved(long first, int reserved)) {
             highWaterMark.accumulateAndGet(first + reserved - 1, Math::max);

@@ -29,10 +29,10 @@ public final class AdminLocks {
     /** Client descriptions are truncated to this length. */
     private static final int MAX_TEXT_CHARS = 1024;
     /** Bit offset of the ownership id: the upper 32 bits of a token, which stay the same across renewals. */
-    private static final int HOLD_SHIFT = 32;
+    private static final int OWNERSHIP_SHIFT = 32;
 
-    private static final long HOLDS = 1L << 31;
-    private static final long RENEWALS = 1L << HOLD_SHIFT;
+    private static final long OWNERSHIP_ID_BOUND = 1L << 31;
+    private static final long RENEWAL_ID_BOUND = 1L << OWNERSHIP_SHIFT;
 
     /** The result of a lease request. */
     public sealed interface Outcome {
@@ -48,7 +48,7 @@ public final class AdminLocks {
              * between.
              */
             public boolean continues(Leased before) {
-                return token >>> HOLD_SHIFT == before.token >>> HOLD_SHIFT;
+                return token >>> OWNERSHIP_SHIFT == before.token >>> OWNERSHIP_SHIFT;
             }
         }
 
@@ -116,8 +116,10 @@ public final class AdminLocks {
             leases.values().removeIf(lease -> !isValid(lease));
             if (leases.size() >= MAX_LOCKS) return new Outcome.TooMany(leases.size());
         }
-        long hold = own.map(lease -> lease.current.token >>> HOLD_SHIFT).orElseGet(() -> random.nextLong(1, HOLDS));
-        Proof current = new Proof(hold << HOLD_SHIFT | random.nextLong(RENEWALS), EpochNanos.now(clock));
+        long ownershipId = own.map(lease -> lease.current.token >>> OWNERSHIP_SHIFT)
+                .orElseGet(() -> random.nextLong(1, OWNERSHIP_ID_BOUND));
+        Proof current =
+                new Proof(ownershipId << OWNERSHIP_SHIFT | random.nextLong(RENEWAL_ID_BOUND), EpochNanos.now(clock));
         leases.put(
                 name,
                 new Lease(current, previous, ticker.nanos(), term.getAsLong(), truncate(client), truncate(message)));

@@ -89,9 +89,14 @@ final class PlacementFailure {
             return PlacementResult.Unavailable.ofServers(unavailabilityReasons(availableSoon));
         }
         long free = known.stream().filter(CandidateNode::isAvailable).count();
-        return new PlacementResult.NoSlots(requirement(constraints) + " needs " + (replication.replicaCount() == 1
+        return new PlacementResult.NoSlots(requirement(constraints) + " needs "
+                + (replication.replicaCount() == 1
                         ? "a server with a free slot"
-                        : replication.replicaCount() + " suitably placed servers with a free slot") + ", but only " + free + " of " + known.size() + " known servers" + (free == 1 ? " has one" : " have one") + inMaintenance(known) + "; start a volume server, free up space if a disk is full, or raise the volume limit (weed volume" + " -max, weed server -volume.max)");
+                        : replication.replicaCount() + " suitably placed servers with a free slot")
+                + ", but only " + free + " of " + known.size() + " known servers"
+                + (free == 1 ? " has one" : " have one") + inMaintenance(known)
+                + "; start a volume server, free up space if a disk is full, or raise the volume limit (weed volume"
+                + " -max, weed server -volume.max)");
     }
 
     private static List<String> unavailabilityReasons(List<CandidateNode> candidates) {
@@ -129,7 +134,9 @@ final class PlacementFailure {
 
     private static String tooFew(
             PlacementConstraints constraints, int required, String what, int known, String remedy) {
-        return requirement(constraints) + " needs " + required + " " + what + ", but only " + known + (known == 1 ? " is" : " are") + " known; " + remedy + (isHardDisk(constraints) ? "" : " and -disk=" + constraints.diskType());
+        return requirement(constraints) + " needs " + required + " " + what + ", but only " + known
+                + (known == 1 ? " is" : " are") + " known; " + remedy
+                + (isHardDisk(constraints) ? "" : " and -disk=" + constraints.diskType());
     }
 
     private static String requirement(PlacementConstraints constraints) {

@@ -42,14 +42,14 @@ public final class PlacementRule {
         List<Rack> mains = tree.mainRacks(constraints);
         if (mains.isEmpty()) return PlacementFailure.of(known, constraints);
 
-        DataCenter mainCenter = WeightedSampler.one(centersOf(mains, tree), DataCenter::freeSlots, random);
-        Rack mainRack = WeightedSampler.one(
+        DataCenter mainCenter = WeightedSampler.pickOne(centersOf(mains, tree), DataCenter::freeSlots, random);
+        Rack mainRack = WeightedSampler.pickOne(
                 mains.stream()
                         .filter(rack -> rack.dataCenter.equals(mainCenter.name))
                         .toList(),
                 Rack::freeSlots,
                 random);
-        CandidateNode main = WeightedSampler.one(
+        CandidateNode main = WeightedSampler.pickOne(
                 mainRack.candidates.stream().filter(constraints::admits).toList(), CandidateNode::freeSlots, random);
 
         List<CandidateNode> chosen = new ArrayList<>();
@@ -60,14 +60,14 @@ public final class PlacementRule {
                 .filter(rack -> rack != mainRack)
                 .toList();
         for (Rack rack : WeightedSampler.sample(otherRacks, replication.otherRacks(), Rack::freeSlots, random)) {
-            chosen.add(WeightedSampler.one(rack.candidates, CandidateNode::freeSlots, random));
+            chosen.add(WeightedSampler.pickOne(rack.candidates, CandidateNode::freeSlots, random));
         }
         List<DataCenter> otherCenters = tree.centers.values().stream()
                 .filter(center -> center != mainCenter)
                 .toList();
         for (DataCenter center :
                 WeightedSampler.sample(otherCenters, replication.otherDataCenters(), DataCenter::freeSlots, random)) {
-            chosen.add(WeightedSampler.one(center.candidates(), CandidateNode::freeSlots, random));
+            chosen.add(WeightedSampler.pickOne(center.candidates(), CandidateNode::freeSlots, random));
         }
         return new PlacementResult.Chosen(chosen);
     }
@@ -76,7 +76,7 @@ public final class PlacementRule {
      * Checks whether the known servers could satisfy the constraints, ignoring capacity. A failed result includes the
      * reason.
      */
-    public static PlacementResult possible(
+    public static PlacementResult checkFeasible(
             List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
         List<CandidateNode> emptied = known.stream()
                 .map(candidate -> new CandidateNode(
@@ -100,7 +100,7 @@ public final class PlacementRule {
             List<CandidateNode> onOtherHosts = remaining.stream()
                     .filter(candidate -> !usedHosts.contains(candidate.host()))
                     .toList();
-            chosen.add(WeightedSampler.one(
+            chosen.add(WeightedSampler.pickOne(
                     onOtherHosts.isEmpty() ? remaining : onOtherHosts, CandidateNode::freeSlots, random));
         }
     }

@@ -10,7 +10,7 @@ final class WeightedSampler {
     private WeightedSampler() {}
 
     /** Chooses one item. All weights must be positive. */
-    static <T> T one(List<T> items, ToLongFunction<T> weight, RandomGenerator random) {
+    static <T> T pickOne(List<T> items, ToLongFunction<T> weight, RandomGenerator random) {
         long total = items.stream().mapToLong(weight).sum();
         long drawn = random.nextLong(total);
         for (T item : items) {
@@ -25,7 +25,7 @@ final class WeightedSampler {
         List<T> remaining = new ArrayList<>(items);
         List<T> drawn = new ArrayList<>();
         while (drawn.size() < count) {
-            T item = one(remaining, weight, random);
+            T item = pickOne(remaining, weight, random);
             remaining.remove(item);
             drawn.add(item);
         }

@@ -77,7 +77,7 @@ public final class EarlyPings {
                         new Result(
                                 ticker.nanos(),
                                 CompletableFuture.runAsync(() -> servers.ping(address(node), PING_TIMEOUT), threads)));
-            } catch (RejectedExecutionException stopping) {
+            } catch (RejectedExecutionException e) {
                 // Shutting down: no thread will wait for the remaining pings.
             }
         });
@@ -113,8 +113,8 @@ public final class EarlyPings {
         }
         try {
             early.response.get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof StatusRuntimeException rpcFailure) throw rpcFailure;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof StatusRuntimeException rpcFailure) throw rpcFailure;
             // A local failure reveals nothing about the server, so ping again.
             servers.ping(address(node), PING_TIMEOUT);
         }

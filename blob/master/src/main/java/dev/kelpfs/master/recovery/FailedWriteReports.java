@@ -58,7 +58,7 @@ public final class FailedWriteReports implements AutoCloseable {
         }
         try {
             threads.execute(() -> ping(suspect));
-        } catch (RejectedExecutionException stopping) {
+        } catch (RejectedExecutionException e) {
             finished(nodeId);
         }
     }
@@ -78,8 +78,8 @@ public final class FailedWriteReports implements AutoCloseable {
                                 + " connections",
                         address);
             }
-        } catch (IllegalArgumentException invalidAddress) {
-            LOG.warn("Cannot ping volume server {}: {}", suspect.location().nodeId(), invalidAddress.getMessage());
+        } catch (IllegalArgumentException e) {
+            LOG.warn("Cannot ping volume server {}: {}", suspect.location().nodeId(), e.getMessage());
         } finally {
             finished(suspect.location().nodeId());
         }
@@ -89,8 +89,8 @@ public final class FailedWriteReports implements AutoCloseable {
         try {
             servers.ping(address, PING_TIMEOUT);
             return false;
-        } catch (StatusRuntimeException failed) {
-            return ConnectFailures.isRefused(failed.getStatus());
+        } catch (StatusRuntimeException e) {
+            return ConnectFailures.isRefused(e.getStatus());
         }
     }
 

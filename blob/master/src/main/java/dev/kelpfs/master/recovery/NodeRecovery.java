@@ -79,11 +79,11 @@ public final class NodeRecovery implements AutoCloseable {
     public void begin() {
         List<RegisteredNode> all = EarlyPings.registeredUp(log);
         FirstResponses responses = new FirstResponses(Math.min(all.size(), PING_BATCH_SIZE), ticker);
-        Duration silence = silenceTimeout(all.size());
+        Duration responseTimeout = responseTimeout(all.size());
         for (int i = 0; i < all.size(); i++) {
             RegisteredNode presumed = all.get(i);
             Duration initialDelay = Duration.ofNanos(PING_BATCH_INTERVAL.toNanos() * (i / PING_BATCH_SIZE));
-            threads.execute(() -> watch(presumed, initialDelay, silence, responses));
+            threads.execute(() -> watch(presumed, initialDelay, responseTimeout, responses));
         }
         firstResponses = responses;
     }
@@ -96,7 +96,7 @@ public final class NodeRecovery implements AutoCloseable {
         try {
             firstResponses.await(
                     FIRST_RESPONSE_WAIT, topology.hasReplication() ? REPLICATED_RESPONSES_WAIT : OTHER_RESPONSES_WAIT);
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -105,12 +105,12 @@ public final class NodeRecovery implements AutoCloseable {
      * Returns how long a Kelp server may be unresponsive before it is considered down. If this is too long, a few more
      * writes are attempted on a dead server; if too short, lookups fail for files on healthy servers.
      */
-    static Duration silenceTimeout(int servers) {
+    static Duration responseTimeout(int servers) {
         long nanos = KELP_BASE_TIMEOUT.toNanos() + TIMEOUT_PER_SERVER.toNanos() * servers;
         return Duration.ofNanos(Math.min(nanos, MAX_WAIT.toNanos()));
     }
 
-    private void watch(RegisteredNode node, Duration initialDelay, Duration silence, FirstResponses responses) {
+    private void watch(RegisteredNode node, Duration initialDelay, Duration responseTimeout, FirstResponses responses) {
         pingThreads.add(Thread.currentThread());
         try {
             if (!initialDelay.isZero()) ticker.sleep(initialDelay);
@@ -120,7 +120,7 @@ public final class NodeRecovery implements AutoCloseable {
                     && topology.liveness(node.getId())
                             .filter(liveness -> liveness != NodeLiveness.CONFIRMED)
                             .isPresent()) {
-                String downReason = ping(node, waited, silence);
+                String downReason = ping(node, waited, responseTimeout);
                 if (downReason.isEmpty()) {
                     responses.add(node.getId(), true);
                 } else {
@@ -137,7 +137,7 @@ public final class NodeRecovery implements AutoCloseable {
                 waited = waited.plus(round.compareTo(MAX_ROUND_TIME) < 0 ? round : MAX_ROUND_TIME);
                 last = ticker.nanos();
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             responses.add(node.getId(), false);
@@ -150,27 +150,27 @@ public final class NodeRecovery implements AutoCloseable {
      *
      * @return why the server is considered down, or an empty string if it may be up
      */
-    private String ping(RegisteredNode node, Duration since, Duration silence) throws InterruptedException {
+    private String ping(RegisteredNode node, Duration since, Duration responseTimeout) throws InterruptedException {
         try {
             pings.await(node);
             topology.markReachable(node.getId());
             return since.compareTo(MAX_WAIT) < 0
                     ? ""
                     : "responds to pings but opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
-        } catch (StatusRuntimeException failed) {
-            if (isResponse(failed.getStatus())) {
+        } catch (StatusRuntimeException e) {
+            if (isResponse(e.getStatus())) {
                 topology.markReachable(node.getId());
                 return since.compareTo(MAX_WAIT) < 0
                         ? ""
                         : "opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
             }
-            if (ConnectFailures.isUnconnected(failed.getStatus())) return "connection refused";
-            Duration limit = node.getKelp() ? silence : MAX_WAIT;
+            if (ConnectFailures.isUnconnected(e.getStatus())) return "connection refused";
+            Duration limit = node.getKelp() ? responseTimeout : MAX_WAIT;
             return since.compareTo(limit) < 0
                     ? ""
-                    : "no response: " + failed.getStatus().getCode();
-        } catch (IllegalArgumentException invalidAddress) {
-            return "invalid address: " + invalidAddress.getMessage();
+                    : "no response: " + e.getStatus().getCode();
+        } catch (IllegalArgumentException e) {
+            return "invalid address: " + e.getMessage();
         }
     }
 

@@ -160,9 +160,9 @@ public final class FilerStoreTracker {
         }
         try {
             removal.get();
-        } catch (ExecutionException failed) {
-            Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            throw new IOException("failed to commit the change: " + cause.getMessage(), failed);
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IOException("failed to commit the change: " + cause.getMessage(), e);
         } finally {
             synchronized (this) {
                 keys.forEach(removed::remove);
@@ -181,8 +181,8 @@ public final class FilerStoreTracker {
         }
         try {
             last.get();
-        } catch (ExecutionException uncommitted) {
-            LOG.debug("filer registry change was not committed", uncommitted);
+        } catch (ExecutionException e) {
+            LOG.debug("filer registry change was not committed", e);
         }
     }
 
@@ -234,7 +234,7 @@ public final class FilerStoreTracker {
     private static String http(RegisteredFiler filer) {
         try {
             return ServerAddress.parse(filer.getAddress()).http();
-        } catch (IllegalArgumentException invalidAddress) {
+        } catch (IllegalArgumentException e) {
             return filer.getAddress();
         }
     }

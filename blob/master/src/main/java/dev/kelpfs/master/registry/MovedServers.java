@@ -54,7 +54,7 @@ public final class MovedServers {
         long now = clock.instant().getEpochSecond();
         List<MissingVolume> missing =
                 log.read(state -> volumes(state.registry(), node.getId(), successor, now)).stream()
-                        .filter(topology::isMissed)
+                        .filter(topology::isMissing)
                         .toList();
         LOG.info("Volume server {} rejoined as {}; removing its old entry", node.getId(), successor);
         // The log applies these commands in order. The next check retries after any failure.

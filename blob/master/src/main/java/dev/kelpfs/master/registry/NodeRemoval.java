@@ -103,9 +103,9 @@ public final class NodeRemoval {
     private void commit(MasterCommand command) throws IOException, InterruptedException {
         try {
             log.propose(command).get();
-        } catch (ExecutionException failed) {
-            Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
-            throw new IOException("failed to commit the change: " + cause.getMessage(), failed);
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IOException("failed to commit the change: " + cause.getMessage(), e);
         }
     }
 
@@ -115,10 +115,12 @@ public final class NodeRemoval {
                     + " is still responding; stop it or check why it cannot reach a master, or use -force to remove"
                     + " it anyway");
         }
-        List<String> only = log.read(state -> soleReplicas(state.registry(), node.getId()));
-        if (only.isEmpty()) return;
-        String listed = only.stream().limit(MAX_LISTED_VOLUMES).collect(Collectors.joining(", "));
-        String more = only.size() > MAX_LISTED_VOLUMES ? " and " + (only.size() - MAX_LISTED_VOLUMES) + " more" : "";
+        List<String> unreplicated = log.read(state -> soleReplicas(state.registry(), node.getId()));
+        if (unreplicated.isEmpty()) return;
+        String listed = unreplicated.stream().limit(MAX_LISTED_VOLUMES).collect(Collectors.joining(", "));
+        String more = unreplicated.size() > MAX_LISTED_VOLUMES
+                ? " and " + (unreplicated.size() - MAX_LISTED_VOLUMES) + " more"
+                : "";
         throw new IOException("no live server has volumes " + listed + more + " from volume server " + node.getAddress()
                 + "; restart it or move its directories to another server, or use -force to abandon these volumes");
     }
@@ -138,7 +140,7 @@ public final class NodeRemoval {
      * that no other server has.
      */
     private static List<String> soleReplicas(Registry registry, String nodeId) {
-        Stream<String> whole = registry.replicas(nodeId).stream()
+        Stream<String> replicas = registry.replicas(nodeId).stream()
                 .map(RegisteredReplica::getVolumeId)
                 .filter(volume -> !hasOtherReplica(registry, volume, nodeId))
                 .map(Integer::toUnsignedString);
@@ -153,7 +155,9 @@ public final class NodeRemoval {
         Stream<String> missing = registry.missing(nodeId).stream()
                 .filter(volume -> !hasOtherReplica(registry, volume.getVolumeId(), nodeId))
                 .map(volume -> Integer.toUnsignedString(volume.getVolumeId()) + " (missing from this server)");
-        return Stream.of(whole, shards, unserved, missing).flatMap(each -> each).toList();
+        return Stream.of(replicas, shards, unserved, missing)
+                .flatMap(each -> each)
+                .toList();
     }
 
     private static boolean hasOtherReplica(Registry registry, int volume, String nodeId) {
@@ -183,7 +187,7 @@ public final class NodeRemoval {
         try {
             servers.ping(ServerAddress.parse(node.getAddress(), node.getGrpcPort()), PING_TIMEOUT);
             return true;
-        } catch (StatusRuntimeException | IllegalArgumentException unreachable) {
+        } catch (StatusRuntimeException | IllegalArgumentException e) {
             return false;
         }
     }

@@ -162,7 +162,7 @@ public final class RegistryUpdater implements AutoCloseable {
      * volume remains a holder unless it reported deleting it.
      */
     public VolumeLocator.Holders holders(VolumeId volume) {
-        List<String> refusing = topology.unservedBy(volume);
+        List<String> notServing = topology.unservedBy(volume);
         List<String> missing = log.read(state -> List.copyOf(state.registry().missingOn(volume.bits())));
         List<String> replicaHolders = log.read(state -> Stream.concat(
                         state.registry().holders(volume.bits()).stream(),
@@ -175,18 +175,18 @@ public final class RegistryUpdater implements AutoCloseable {
                 .toList();
         List<String> absent = Stream.concat(
                         holders.stream().filter(id -> topology.location(id).isEmpty()),
-                        shardHolders.stream().filter(id -> !topology.hasCompleteShards(id) && !refusing.contains(id)))
+                        shardHolders.stream().filter(id -> !topology.hasCompleteShards(id) && !notServing.contains(id)))
                 .distinct()
                 .toList();
         List<String> incomplete = Stream.concat(
                         missing.stream(),
                         holders.stream()
                                 .filter(id -> !absent.contains(id)
-                                        && !refusing.contains(id)
+                                        && !notServing.contains(id)
                                         && !topology.hasDeleted(id, volume)))
                 .distinct()
                 .toList();
-        return new VolumeLocator.Holders(absent, refusing, incomplete);
+        return new VolumeLocator.Holders(absent, notServing, incomplete);
     }
 
     /** Returns the sorted names of collections that have volumes on disconnected servers. */
@@ -225,7 +225,7 @@ public final class RegistryUpdater implements AutoCloseable {
         worker.interrupt();
         try {
             worker.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -243,7 +243,7 @@ public final class RegistryUpdater implements AutoCloseable {
                 backoff = backoff.plus(backoff).compareTo(MAX_BACKOFF) < 0 ? backoff.plus(backoff) : MAX_BACKOFF;
                 round.forEach(this::compare);
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -275,13 +275,13 @@ public final class RegistryUpdater implements AutoCloseable {
         try {
             for (MasterCommand part : StateCommands.splitRegistryChange(change.build()))
                 log.propose(part).get();
-        } catch (ExecutionException failed) {
+        } catch (ExecutionException e) {
             LOG.warn(
                     "Failed to commit {} changed and {} removed replicas to the registry, retrying;"
                             + " new volumes are not writable until this succeeds: {}",
                     change.getReplicasCount(),
                     change.getRemovedReplicasCount(),
-                    String.valueOf(failed.getCause()));
+                    String.valueOf(e.getCause()));
             return false;
         }
         warnAboutMissing(change.getMissingList());

@@ -207,7 +207,7 @@ public final class AutoRepair implements AutoCloseable {
                     list.plan("", planned, comparison.stuck());
                     for (ReplicatedVolume volume : order.due()) {
                         if (!lock.isHeld() || !isLeader.getAsBoolean()) return;
-                        if (!control.mayStartShort(list, volume.id())) continue;
+                        if (!control.mayStartReconciliation(list, volume.id())) continue;
                         list.begin(PlannedRepair.ofDivergedReplicas(volume), Optional.empty());
                         ReplicaReconciler.Result result = comparison.reconcile(volume);
                         LOG.info("Replica reconciliation: {}", result.text());

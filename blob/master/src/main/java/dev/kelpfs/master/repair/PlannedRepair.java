@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * @param text describes the problem and the action; built lazily, since there may be very many repairs
  */
 record PlannedRepair(
-        VolumeId volume, String source, String target, long bytes, boolean isShort, Supplier<String> text) {
+        VolumeId volume, String source, String target, long bytes, boolean isReconciliation, Supplier<String> text) {
     static PlannedRepair of(VolumeStep step) {
         VolumeId id = step.volume().id();
         return switch (step) {

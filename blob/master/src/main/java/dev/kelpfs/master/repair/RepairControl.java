@@ -68,7 +68,7 @@ public final class RepairControl {
     }
 
     /** Like {@link #mayStart}, but for replica reconciliations, which cannot be postponed. */
-    boolean mayStartShort(RepairList list, VolumeId volume) {
+    boolean mayStartReconciliation(RepairList list, VolumeId volume) {
         return !overrides().isPaused() && list.mayStart(volume);
     }
 
@@ -120,7 +120,8 @@ public final class RepairControl {
     private String limit(long bytesPerSecond) throws IOException {
         if (bytesPerSecond < 0) throw new IOException("rate limit must be at most 2^63 - 1 bytes per second");
         commit(overrides -> overrides.limited(bytesPerSecond));
-        return "new repair transfers will be limited to " + (bytesPerSecond == 0
+        return "new repair transfers will be limited to "
+                + (bytesPerSecond == 0
                         ? "the rate configured on the masters (-repairMBps)"
                         : (bytesPerSecond >> MEBI_SHIFT) + " MiB/s each");
     }
@@ -161,7 +162,7 @@ public final class RepairControl {
                 .findFirst()
                 .orElseThrow(() -> new IOException(
                         "volume " + volume + " has no running or pending repair; run cluster.repairs to list repairs"));
-        if (list.isShort(volume)) {
+        if (list.isReconciliation(volume)) {
             throw new IOException("replicas of volume " + volume
                     + " are being reconciled; this finishes quickly and cannot be postponed or cancelled");
         }

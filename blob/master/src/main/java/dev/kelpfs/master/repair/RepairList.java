@@ -176,10 +176,10 @@ final class RepairList {
     }
 
     /** Returns whether the volume's running or queued repair is a replica reconciliation, which cannot be postponed. */
-    synchronized boolean isShort(VolumeId volume) {
+    synchronized boolean isReconciliation(VolumeId volume) {
         Running known = running.get(volume);
         PlannedRepair repair = known == null ? waiting.get(volume) : known.repair;
-        return repair != null && repair.isShort();
+        return repair != null && repair.isReconciliation();
     }
 
     synchronized int countRunning() {
@@ -212,7 +212,7 @@ final class RepairList {
         waiting.values().stream().limit(MAX_SHOWN).forEach(repair -> {
             boolean isPostponed = overrides.isPostponed(repair.volume(), now)
                     && !prioritized.contains(repair.volume())
-                    && !repair.isShort();
+                    && !repair.isReconciliation();
             status.addRepairs(message(repair)
                     .setState(isPostponed ? RepairState.REPAIR_POSTPONED : RepairState.REPAIR_WAITING)
                     .setEpochSeconds(isPostponed ? overrides.postponed().getOrDefault(repair.volume(), 0L) : 0)

@@ -77,7 +77,7 @@ final class RepairLock implements AutoCloseable {
                 }
                 lease.compareAndSet(held, null);
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

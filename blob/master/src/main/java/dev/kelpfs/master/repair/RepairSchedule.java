@@ -82,7 +82,7 @@ final class RepairSchedule {
             stillWaiting.put(id, wait);
             boolean awaited = step instanceof VolumeStep.Add && isAwaited.test(id);
             long maxWaitNanos = (awaited ? settings.after() : settings.settling()).toNanos();
-            boolean isDue = nowNanos - wait.sinceNanos >= maxWaitNanos && !isPostponed(id, nowNanos);
+            boolean isDue = nowNanos - wait.sinceNanos >= maxWaitNanos && !isInBackoff(id, nowNanos);
             (isDue ? due : later).add(step);
         }
         waiting = stillWaiting;
@@ -108,7 +108,7 @@ final class RepairSchedule {
         return last == null ? Set.of() : last.targets;
     }
 
-    private boolean isPostponed(VolumeId id, long nowNanos) {
+    private boolean isInBackoff(VolumeId id, long nowNanos) {
         Failure last = failures.get(id);
         if (last == null) return false;
         long backoff = Math.min(MAX_BACKOFF_NANOS, INITIAL_BACKOFF_NANOS << Math.min(last.count - 1, MAX_DOUBLINGS));

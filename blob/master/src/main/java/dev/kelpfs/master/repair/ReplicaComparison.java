@@ -39,7 +39,7 @@ final class ReplicaComparison {
     private final Map<VolumeId, Failure> failures = new TreeMap<>();
 
     /** Per-server digests of volumes whose replicas are in sync although their digests differ. */
-    private final Map<VolumeId, Map<ServerAddress, VolumeDigest>> equal = new HashMap<>();
+    private final Map<VolumeId, Map<ServerAddress, VolumeDigest>> knownInSync = new HashMap<>();
 
     private record Failure(Map<ServerAddress, VolumeDigest> state, String reason) {}
 
@@ -75,12 +75,12 @@ final class ReplicaComparison {
             now.put(volume.id(), replicaDigests);
             Failure failure = failures.get(volume.id());
             boolean isKnown = (failure != null && failure.state.equals(replicaDigests))
-                    || replicaDigests.equals(equal.get(volume.id()));
+                    || replicaDigests.equals(knownInSync.get(volume.id()));
             if (replicaDigests.equals(diverged.get(volume.id())) && !isKnown) found.add(volume);
         }
         diverged = now;
         failures.keySet().retainAll(now.keySet());
-        equal.keySet().retainAll(now.keySet());
+        knownInSync.keySet().retainAll(now.keySet());
         return found;
     }
 
@@ -92,11 +92,11 @@ final class ReplicaComparison {
                     volume.id(),
                     volume.servers().stream().map(StorageServer::address).toList(),
                     ReplicaReconciler.Mode.RECONCILE);
-            if (result.equal()) equal.put(volume.id(), state);
+            if (result.equal()) knownInSync.put(volume.id(), state);
             else failures.put(volume.id(), new Failure(state, result.text()));
             return result;
-        } catch (StepFailedException failed) {
-            String reason = "volume " + volume.id() + ": failed to reconcile diverged replicas: " + failed.getMessage();
+        } catch (StepFailedException e) {
+            String reason = "volume " + volume.id() + ": failed to reconcile diverged replicas: " + e.getMessage();
             failures.put(volume.id(), new Failure(state, reason));
             return new ReplicaReconciler.Result(false, reason);
         }

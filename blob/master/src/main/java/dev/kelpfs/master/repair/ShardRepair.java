@@ -192,11 +192,11 @@ public final class ShardRepair implements AutoCloseable {
                                     control.overrides().bytesPerSecond(settings.bytesPerSecond()),
                                     cancellation));
                     list.end(task.volume(), true, task.reason() + ": done");
-                } catch (StepFailedException failed) {
-                    RepairState state = list.end(task.volume(), false, task.reason() + ": " + failed.getMessage());
+                } catch (StepFailedException e) {
+                    RepairState state = list.end(task.volume(), false, task.reason() + ": " + e.getMessage());
                     if (state == RepairState.REPAIR_CANCELLED) continue;
                     failedNanos.put(task.key(), ticker.nanos());
-                    LOG.warn("Erasure coding task failed: {}: {}", task.reason(), failed.getMessage());
+                    LOG.warn("Erasure coding task failed: {}: {}", task.reason(), e.getMessage());
                 }
             }
         }

@@ -48,11 +48,11 @@ final class AssignStreamHandler implements StreamObserver<AssignRequest> {
         if (ended) return;
         try {
             responses.onNext(assign.assign(request));
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             end(Status.UNAVAILABLE.withDescription("master is shutting down").asRuntimeException());
-        } catch (RuntimeException failed) {
-            StatusRuntimeException failure = GrpcResponses.failure(failed);
+        } catch (RuntimeException e) {
+            StatusRuntimeException failure = GrpcResponses.failure(e);
             switch (failure.getStatus().getCode()) {
                 case UNAVAILABLE, RESOURCE_EXHAUSTED ->
                     responses.onNext(AssignResponse.newBuilder()

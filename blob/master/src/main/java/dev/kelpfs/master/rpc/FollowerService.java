@@ -118,13 +118,13 @@ public final class FollowerService implements BindableService {
                 A message = forwarder.forward(method, request, idempotent);
                 observer.onNext(message);
                 observer.onCompleted();
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 observer.onError(Status.UNAVAILABLE
                         .withDescription("master is shutting down")
                         .asRuntimeException());
-            } catch (RuntimeException failed) {
-                observer.onError(GrpcResponses.failure(failed));
+            } catch (RuntimeException e) {
+                observer.onError(GrpcResponses.failure(e));
             }
         });
     }
@@ -137,7 +137,7 @@ public final class FollowerService implements BindableService {
         LookupVolumeResponse local;
         try {
             local = responses.locations(request);
-        } catch (StatusRuntimeException notAuthoritative) {
+        } catch (StatusRuntimeException e) {
             forwardToLeader(SeaweedGrpc.getLookupVolumeMethod(), request, observer);
             return;
         }

@@ -4,7 +4,7 @@ import dev.kelpfs.consensus.membership.LeadershipStatus;
 import dev.kelpfs.consensus.state.MemberProgress;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.master.topology.HeldBackNode;
+import dev.kelpfs.master.topology.DegradedNode;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.wire.kelp.AutomaticRepair;
 import dev.kelpfs.wire.kelp.ClusterHealth;
@@ -44,11 +44,11 @@ public final class HealthResponse {
             List<KnownNames> filers,
             List<AutomaticRepair> repairs,
             RepairInstructions overrides,
-            String waitsFor) {
+            String waitReason) {
         ClusterHealth.Builder health = ClusterHealth.newBuilder()
                 .setSelf(leadership.address().withBothPorts())
                 .setLeads(topology.isPresent())
-                .setWaitsFor(waitsFor)
+                .setWaitsFor(waitReason)
                 .setFailure(leadership.failure())
                 .addAllFilers(filers)
                 .addAllRepairs(repairs)
@@ -70,7 +70,7 @@ public final class HealthResponse {
                         .setRack(server.rack())
                         .setSinceEpochSeconds(server.since().getEpochSecond())
                         .setVolumes(server.volumes())));
-        topology.heldBack().stream().limit(MAX_SERVERS).forEach(node -> health.addHeldBack(heldBack(node)));
+        topology.degradedNodes().stream().limit(MAX_SERVERS).forEach(node -> health.addHeldBack(heldBack(node)));
         health.addAllConflicts(topology.conflicts(MAX_CONFLICTS));
         leadership.incomplete().stream()
                 .limit(MAX_SERVERS)
@@ -118,7 +118,7 @@ public final class HealthResponse {
                 .build();
     }
 
-    private static HeldBackServer heldBack(HeldBackNode node) {
+    private static HeldBackServer heldBack(DegradedNode node) {
         return HeldBackServer.newBuilder()
                 .setServer(node.location().url())
                 .setDataCenter(node.location().dataCenter())

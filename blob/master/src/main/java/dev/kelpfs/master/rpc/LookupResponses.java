@@ -36,7 +36,7 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
         for (String requested : request.getVolumeOrFileIdsList()) {
             try {
                 volumes.add(VolumeId.parse(volumeOf(requested)));
-            } catch (IllegalArgumentException notANumber) {
+            } catch (IllegalArgumentException e) {
                 // Invalid ids are reported individually in the response as unknown.
             }
         }
@@ -58,7 +58,7 @@ record LookupResponses(BiFunction<VolumeId, String, Found> locations, TokenKey w
             // Reject values that overflow 32 bits, since truncation would select a different volume.
             if (Long.parseUnsignedLong(volume) != id.value())
                 throw new IllegalArgumentException("volume id exceeds 32 bits: " + volume);
-        } catch (IllegalArgumentException notANumber) {
+        } catch (IllegalArgumentException e) {
             return entry.setError("Unknown volume id " + volume).build();
         }
         switch (locations.apply(id, collection)) {

@@ -132,8 +132,8 @@ public final class MasterFollowerService implements BindableService {
         A response;
         try {
             response = query.respond();
-        } catch (RuntimeException failed) {
-            observer.onError(GrpcResponses.failure(failed));
+        } catch (RuntimeException e) {
+            observer.onError(GrpcResponses.failure(e));
             return;
         }
         observer.onNext(response);

@@ -97,15 +97,15 @@ public final class MembershipService extends SeaweedImplBase {
             A done = change.apply();
             observer.onNext(done);
             observer.onCompleted();
-        } catch (IOException | IllegalStateException rejected) {
+        } catch (IOException | IllegalStateException e) {
             observer.onError(Status.FAILED_PRECONDITION
-                    .withDescription(String.valueOf(rejected.getMessage()))
+                    .withDescription(String.valueOf(e.getMessage()))
                     .asRuntimeException());
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             observer.onError(Status.INVALID_ARGUMENT
-                    .withDescription(String.valueOf(invalid.getMessage()))
+                    .withDescription(String.valueOf(e.getMessage()))
                     .asRuntimeException());
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             observer.onError(Status.UNAVAILABLE
                     .withDescription("master is shutting down")

@@ -93,10 +93,10 @@ public final class Pings {
                 }
                 default -> throw unknown(type, target);
             };
-        } catch (StatusRuntimeException failed) {
-            if (failed.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) throw failed;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) throw e;
             throw Status.UNKNOWN
-                    .withDescription("ping " + type + " " + target + ": " + GrpcStatusText.of(failed.getStatus()))
+                    .withDescription("ping " + type + " " + target + ": " + GrpcStatusText.of(e.getStatus()))
                     .asRuntimeException();
         }
     }
@@ -127,14 +127,14 @@ public final class Pings {
     /** Returns whether the target refers to this server, comparing HTTP addresses. */
     private static boolean matches(ServerAddress known, String target) {
         return parsed(target)
-                .filter(wanted -> wanted.http().equals(known.http()))
+                .filter(requested -> requested.http().equals(known.http()))
                 .isPresent();
     }
 
     private static Optional<ServerAddress> parsed(String address) {
         try {
             return Optional.of(ServerAddress.parse(address));
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

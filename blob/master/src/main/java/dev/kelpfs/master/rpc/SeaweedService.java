@@ -118,8 +118,8 @@ public final class SeaweedService extends SeaweedImplBase {
         try {
             parts.responses.checkLeader();
             options = parameters(request).read(parts.defaults);
-        } catch (RuntimeException rejected) {
-            observer.onError(GrpcResponses.failure(rejected));
+        } catch (RuntimeException e) {
+            observer.onError(GrpcResponses.failure(e));
             return;
         }
         Optional<AssignOutcome.Assigned> now = parts.assigner.assignNow(options);
@@ -130,13 +130,13 @@ public final class SeaweedService extends SeaweedImplBase {
     private void assignBlocking(AssignOptions options, StreamObserver<AssignResponse> observer) {
         try {
             respond(observer, parts.responses.assigned(parts.assigner.assign(options, Context.current()::isCancelled)));
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             observer.onError(Status.UNAVAILABLE
                     .withDescription("master is shutting down")
                     .asRuntimeException());
-        } catch (RuntimeException failed) {
-            observer.onError(GrpcResponses.failure(failed));
+        } catch (RuntimeException e) {
+            observer.onError(GrpcResponses.failure(e));
         }
     }
 
@@ -155,8 +155,8 @@ public final class SeaweedService extends SeaweedImplBase {
     public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> observer) {
         try {
             respond(observer, parts.responses.locations(request));
-        } catch (StatusRuntimeException notAuthoritative) {
-            observer.onError(notAuthoritative);
+        } catch (StatusRuntimeException e) {
+            observer.onError(e);
         }
     }
 
@@ -184,10 +184,10 @@ public final class SeaweedService extends SeaweedImplBase {
     public void volumeListStream(VolumeListRequest request, StreamObserver<VolumeListStreamResponse> observer) {
         try {
             parts.responses.checkLeader();
-            parts.listings.volumePieces(request).forEach(observer::onNext);
+            parts.listings.volumeListMessages(request).forEach(observer::onNext);
             observer.onCompleted();
-        } catch (RuntimeException failed) {
-            observer.onError(GrpcResponses.failure(failed));
+        } catch (RuntimeException e) {
+            observer.onError(GrpcResponses.failure(e));
         }
     }
 
@@ -276,8 +276,8 @@ public final class SeaweedService extends SeaweedImplBase {
     public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
         try {
             respond(observer, parts.pings.ping(request));
-        } catch (RuntimeException failed) {
-            observer.onError(GrpcResponses.failure(failed));
+        } catch (RuntimeException e) {
+            observer.onError(GrpcResponses.failure(e));
         }
     }
 
@@ -292,13 +292,13 @@ public final class SeaweedService extends SeaweedImplBase {
         try {
             parts.responses.checkLeader();
             respond(observer, work.respond());
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             observer.onError(Status.UNAVAILABLE
                     .withDescription("master is shutting down")
                     .asRuntimeException());
-        } catch (RuntimeException failed) {
-            observer.onError(GrpcResponses.failure(failed));
+        } catch (RuntimeException e) {
+            observer.onError(GrpcResponses.failure(e));
         }
     }
 

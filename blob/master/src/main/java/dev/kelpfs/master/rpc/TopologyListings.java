@@ -218,10 +218,10 @@ public final class TopologyListings {
     /**
      * Splits the {@link #volumes} listing into several messages: first the server tree, then the volumes disk by disk.
      */
-    List<VolumeListStreamResponse> volumePieces(VolumeListRequest request) {
-        VolumeListResponse whole = volumes(request);
-        List<VolumeListStreamResponse> pieces = new ArrayList<>();
-        VolumeListResponse.Builder header = whole.toBuilder();
+    List<VolumeListStreamResponse> volumeListMessages(VolumeListRequest request) {
+        VolumeListResponse listing = volumes(request);
+        List<VolumeListStreamResponse> messages = new ArrayList<>();
+        VolumeListResponse.Builder header = listing.toBuilder();
         for (DataCenterInfo.Builder center : header.getTopologyInfoBuilder().getDataCenterInfosBuilderList()) {
             for (RackInfo.Builder rack : center.getRackInfosBuilderList()) {
                 for (DataNodeInfo.Builder node : rack.getDataNodeInfosBuilderList()) {
@@ -239,19 +239,20 @@ public final class TopologyListings {
                                 .setDataNode(node.getId())
                                 .setDiskType(type);
                         batches(disk.getVolumeInfosList())
-                                .forEach(batch -> pieces.add(template.clone()
+                                .forEach(batch -> messages.add(template.clone()
                                         .addAllVolumeInfos(batch)
                                         .build()));
                         batches(disk.getEcShardInfosList())
-                                .forEach(batch -> pieces.add(template.clone()
+                                .forEach(batch -> messages.add(template.clone()
                                         .addAllEcShardInfos(batch)
                                         .build()));
                     }
                 }
             }
         }
-        pieces.addFirst(VolumeListStreamResponse.newBuilder().setHeader(header).build());
-        return pieces;
+        messages.addFirst(
+                VolumeListStreamResponse.newBuilder().setHeader(header).build());
+        return messages;
     }
 
     private static <T> List<List<T>> batches(List<T> all) {

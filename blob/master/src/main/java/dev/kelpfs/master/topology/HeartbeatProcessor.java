@@ -88,8 +88,8 @@ final class HeartbeatProcessor {
                     grpcPort,
                     orDefault(heartbeat.getDataCenter(), DEFAULT_DATA_CENTER),
                     orDefault(heartbeat.getRack(), DEFAULT_RACK));
-        } catch (IllegalArgumentException badAddress) {
-            return new HeartbeatOutcome.Rejected("invalid address in heartbeat: " + badAddress.getMessage());
+        } catch (IllegalArgumentException e) {
+            return new HeartbeatOutcome.Rejected("invalid address in heartbeat: " + e.getMessage());
         }
         Optional<HeartbeatOutcome> duplicate = duplicate(id, location, heartbeat.getLocationUuidsList());
         if (duplicate.isPresent()) return duplicate.get();
@@ -225,12 +225,8 @@ final class HeartbeatProcessor {
         Replica replica;
         try {
             replica = topology.putReplica(node, info, effects);
-        } catch (IllegalArgumentException unusable) {
-            LOG.warn(
-                    "Ignoring volume {} on {}: {}",
-                    Integer.toUnsignedString(info.getId()),
-                    node.id,
-                    unusable.getMessage());
+        } catch (IllegalArgumentException e) {
+            LOG.warn("Ignoring volume {} on {}: {}", Integer.toUnsignedString(info.getId()), node.id, e.getMessage());
             return;
         }
         node.unserved.remove(info.getId());
@@ -273,12 +269,12 @@ final class HeartbeatProcessor {
             try {
                 new CollectionName(shards.getCollection());
                 if (shards.getEcIndexBits() != 0) usable.add(shards);
-            } catch (IllegalArgumentException unusable) {
+            } catch (IllegalArgumentException e) {
                 LOG.warn(
                         "Ignoring erasure-coded volume {} on {}: {}",
                         Integer.toUnsignedString(shards.getId()),
                         node.id,
-                        unusable.getMessage());
+                        e.getMessage());
             }
         }
         return usable;

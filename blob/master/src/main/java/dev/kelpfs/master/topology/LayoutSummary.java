@@ -25,9 +25,9 @@ public record LayoutSummary(LayoutKey key, List<Integer> writable, int crowded, 
         int crowded = (int) writable.stream()
                 .filter(volume -> volume.load.estimateBytes() > settings.crowdedBytes())
                 .count();
-        int copies = layout.key.replication().replicaCount();
+        int requiredReplicas = layout.key.replication().replicaCount();
         int underReplicated = (int) layout.volumes.values().stream()
-                .filter(volume -> volume.replicas.size() < copies)
+                .filter(volume -> volume.replicas.size() < requiredReplicas)
                 .count();
         List<Integer> ids = writable.stream()
                 .map(volume -> volume.id.bits())

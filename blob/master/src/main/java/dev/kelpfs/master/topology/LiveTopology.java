@@ -334,9 +334,9 @@ public final class LiveTopology {
      * Returns whether a volume is missing from the connected server that should hold it and has too few replicas
      * elsewhere.
      */
-    public boolean isMissed(MissingVolume volume) {
+    public boolean isMissing(MissingVolume volume) {
         return query(topology -> topology.node(volume.getNodeId())
-                .filter(node -> RegistryDiff.isMissed(topology, node, volume, volume.getSinceEpochSeconds()))
+                .filter(node -> RegistryDiff.isMissing(topology, node, volume, volume.getSinceEpochSeconds()))
                 .isPresent());
     }
 
@@ -400,8 +400,8 @@ public final class LiveTopology {
     }
 
     /** Returns the degraded or unconfirmed servers, sorted by data center, rack and address. */
-    public List<HeldBackNode> heldBack() {
-        return query(HeldBackNode::of);
+    public List<DegradedNode> degradedNodes() {
+        return query(DegradedNode::of);
     }
 
     /** Returns all servers with their volume ids, sorted by data center, rack and address. Slow in a large cluster. */
@@ -492,9 +492,9 @@ public final class LiveTopology {
      *
      * @param bytes the replica's new size
      */
-    public void rewritten(String nodeId, VolumeId volume, boolean readOnly, long bytes) {
+    public void vacuumed(String nodeId, VolumeId volume, boolean readOnly, long bytes) {
         update(effects -> {
-            topology.node(nodeId).ifPresent(node -> topology.rewritten(node, volume.bits(), readOnly, bytes));
+            topology.node(nodeId).ifPresent(node -> topology.vacuumed(node, volume.bits(), readOnly, bytes));
             effects.registryDiffers(nodeId);
             return topology;
         });

@@ -107,9 +107,9 @@ final class Node {
         return reservedSlots.getOrDefault(type, 0L);
     }
 
-    boolean hasAddress(String wantedHost, int httpPort) {
+    boolean hasAddress(String expectedHost, int httpPort) {
         ServerAddress address = ServerAddress.parse(location.url(), location.grpcPort());
-        return address.host().equals(wantedHost) && address.httpPort() == httpPort;
+        return address.host().equals(expectedHost) && address.httpPort() == httpPort;
     }
 
     /** Returns whether the server has a regular or erasure-coded volume of the collection. */

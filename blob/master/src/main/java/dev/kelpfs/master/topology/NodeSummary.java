@@ -48,6 +48,6 @@ public record NodeSummary(
                     .map(replica -> replica.id())
                     .toList());
         }
-        return new NodeSummary(node.location, max, free, shards, ids, HeldBackNode.problem(node));
+        return new NodeSummary(node.location, max, free, shards, ids, DegradedNode.problem(node));
     }
 }

@@ -95,7 +95,7 @@ final class RegistryDiff {
             if (node.replicas.contains(id)) continue;
             change.addRemovedReplicas(name(node.id, id));
             MissingVolume missing = missing(known.getValue(), id, node.id, nowEpochSeconds);
-            if (!topology.deletions.has(node.id, id) && isMissed(topology, node, missing, nowEpochSeconds))
+            if (!topology.deletions.has(node.id, id) && isMissing(topology, node, missing, nowEpochSeconds))
                 change.addMissing(missing);
         }
     }
@@ -136,18 +136,18 @@ final class RegistryDiff {
             ChangeRegistry.Builder change) {
         for (MissingVolume volume : missing.values()) {
             boolean isDeleted = topology.deletions.has(node.id, volume.getVolumeId());
-            if (isDeleted || !isMissed(topology, node, volume, nowEpochSeconds)) {
+            if (isDeleted || !isMissing(topology, node, volume, nowEpochSeconds)) {
                 change.addMissing(volume.toBuilder().clearSinceEpochSeconds());
             }
         }
     }
 
-    static boolean isMissed(Topology topology, Node node, MissingVolume missing, long nowEpochSeconds) {
+    static boolean isMissing(Topology topology, Node node, MissingVolume missing, long nowEpochSeconds) {
         int id = missing.getVolumeId();
         int shards = missing.getShardBits();
-        boolean isBack = shards == 0 ? node.replicas.contains(id) : (node.ecShards.bits(id) & shards) == shards;
+        boolean hasReappeared = shards == 0 ? node.replicas.contains(id) : (node.ecShards.bits(id) & shards) == shards;
         // Unserved volumes are not missing; they are tracked in the server's node entry.
-        if (isBack || node.unserved.contains(id)) return false;
+        if (hasReappeared || node.unserved.contains(id)) return false;
         int requiredReplicas = shards == 0
                 ? ReplicaPlacement.fromByte(missing.getReplicaPlacement()).replicaCount()
                 : 1;
@@ -194,7 +194,7 @@ final class RegistryDiff {
             MissingVolume missing = missing(registeredShards, node.id, nowEpochSeconds).toBuilder()
                     .setShardBits(lost)
                     .build();
-            if (isMissed(topology, node, missing, nowEpochSeconds)) change.addMissing(missing);
+            if (isMissing(topology, node, missing, nowEpochSeconds)) change.addMissing(missing);
         });
     }
 }

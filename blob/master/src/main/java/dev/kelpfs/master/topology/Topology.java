@@ -324,7 +324,7 @@ final class Topology {
     }
 
     /** Updates a replica after its server vacuumed it, without waiting for the next heartbeat. */
-    void rewritten(Node node, int volumeId, boolean readOnly, long bytes) {
+    void vacuumed(Node node, int volumeId, boolean readOnly, long bytes) {
         Replica replica = node.replicas.get(volumeId);
         if (replica == null) return;
         replica.readOnly = readOnly;

@@ -111,9 +111,9 @@ final class TopologyVolume {
 
     /** Returns whether any replicas are missing, surplus, misplaced or conflicting. */
     boolean mayNeedRepair() {
-        ReplicaPlacement wanted = key().replication();
-        if (replicas.size() != wanted.replicaCount()) return true;
-        return replicas.size() > 1 && (!conflict().isEmpty() || !PlacementFit.fits(wanted, locations()));
+        ReplicaPlacement required = key().replication();
+        if (replicas.size() != required.replicaCount()) return true;
+        return replicas.size() > 1 && (!conflict().isEmpty() || !PlacementFit.fits(required, locations()));
     }
 
     /** Evaluates whether the volume is currently writable. */

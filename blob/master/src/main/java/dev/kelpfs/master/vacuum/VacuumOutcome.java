@@ -7,7 +7,7 @@ sealed interface VacuumOutcome {
      *
      * @param replicas the number of replicas compacted
      */
-    record Rewritten(int replicas) implements VacuumOutcome {}
+    record Compacted(int replicas) implements VacuumOutcome {}
 
     /** Every replica is below the garbage threshold. */
     record Clean() implements VacuumOutcome {}

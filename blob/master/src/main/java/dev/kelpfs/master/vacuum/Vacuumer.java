@@ -134,7 +134,7 @@ public final class Vacuumer {
                             done.countDown();
                         }
                     });
-                } catch (RejectedExecutionException stopping) {
+                } catch (RejectedExecutionException e) {
                     done.countDown();
                 }
             }
@@ -157,14 +157,14 @@ public final class Vacuumer {
                     if (next.isEmpty()) return;
                     try {
                         vacuum(next.get());
-                    } catch (RuntimeException bug) {
-                        LOG.error("Vacuum of volume {} failed", next.get().id(), bug);
+                    } catch (RuntimeException e) {
+                        LOG.error("Vacuum of volume {} failed", next.get().id(), e);
                         failures.add("volume " + next.get().id() + ": internal error; see the master log");
                     } finally {
                         concurrency.release(next.get());
                     }
                 }
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }
@@ -176,7 +176,7 @@ public final class Vacuumer {
                 return;
             }
             switch (vacuum.vacuum(volume, garbageThreshold)) {
-                case VacuumOutcome.Rewritten(int replicas) -> {
+                case VacuumOutcome.Compacted(int replicas) -> {
                     LOG.info("Vacuumed volume {} on {} servers", volume.id(), replicas);
                     rewritten.incrementAndGet();
                 }

@@ -78,8 +78,8 @@ final class VolumeVacuum {
                 if (ratios.get(i) >= garbageThreshold)
                     dirty.add(volume.locations().get(i));
             }
-        } catch (IOException failed) {
-            return new VacuumOutcome.Failed(String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            return new VacuumOutcome.Failed(String.valueOf(e.getMessage()));
         }
         if (dirty.isEmpty()) return new VacuumOutcome.Clean();
         boolean excluded = topology.excludeFromAssignment(id);
@@ -94,9 +94,9 @@ final class VolumeVacuum {
     private VacuumOutcome rewrite(VolumeId id, List<NodeLocation> dirty) throws InterruptedException {
         try {
             callAll(dirty, location -> compact(location, id));
-        } catch (IOException failed) {
+        } catch (IOException e) {
             dirty.forEach(location -> cleanUp(location, id));
-            return new VacuumOutcome.Failed(String.valueOf(failed.getMessage()));
+            return new VacuumOutcome.Failed(String.valueOf(e.getMessage()));
         }
         int committed = 0;
         List<String> failures = new ArrayList<>();
@@ -104,13 +104,13 @@ final class VolumeVacuum {
             try {
                 commit(location, id);
                 committed++;
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 cleanUp(location, id);
-                failures.add(String.valueOf(failed.getMessage()));
+                failures.add(String.valueOf(e.getMessage()));
             }
         }
         return failures.isEmpty()
-                ? new VacuumOutcome.Rewritten(committed)
+                ? new VacuumOutcome.Compacted(committed)
                 : new VacuumOutcome.Failed(
                         committed + " of " + dirty.size() + " replicas compacted: " + String.join("; ", failures));
     }
@@ -154,7 +154,7 @@ final class VolumeVacuum {
                 checkDeadline,
                 "failed to commit the compaction of volume " + id,
                 stub -> stub.vacuumVolumeCommit(request));
-        topology.rewritten(location.nodeId(), id, response.getIsReadOnly(), response.getVolumeSize());
+        topology.vacuumed(location.nodeId(), id, response.getIsReadOnly(), response.getVolumeSize());
     }
 
     private void cleanUp(NodeLocation location, VolumeId id) {
@@ -166,8 +166,8 @@ final class VolumeVacuum {
                     CLEANUP_DEADLINE,
                     "failed to clean up the incomplete compaction of volume " + id,
                     stub -> stub.vacuumVolumeCleanup(request));
-        } catch (IOException failed) {
-            LOG.warn("{}; the server will delete the leftover files on its next start", failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("{}; the server will delete the leftover files on its next start", e.getMessage());
         }
     }
 
@@ -189,9 +189,8 @@ final class VolumeVacuum {
         for (Future<T> one : running) {
             try {
                 results.add(one.get());
-            } catch (ExecutionException failed) {
-                IOException problem =
-                        failed.getCause() instanceof IOException known ? known : new IOException(failed.getCause());
+            } catch (ExecutionException e) {
+                IOException problem = e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
                 if (failure == null) failure = problem;
                 else failure.addSuppressed(problem);
             }

@@ -33,18 +33,20 @@ public final class VolumeServerCalls {
     /**
      * Calls a server.
      *
-     * @param what describes the failure for the error message, such as {@code failed to create volume 3}
+     * @param failureDescription describes the failure for the error message, such as {@code failed to create volume 3}
      * @throws IOException if the server was unreachable, timed out or rejected the call; the message gives the reason
      */
-    public <T> T call(NodeLocation server, Duration deadline, String what, Call<T> call) throws IOException {
+    public <T> T call(NodeLocation server, Duration deadline, String failureDescription, Call<T> call)
+            throws IOException {
         ServerAddress address = address(server);
         try {
             return call.on(VolumeServerGrpc.newBlockingStub(channels.to(address))
                     .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS));
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             // Make the next attempt open a new connection instead of waiting out this channel's backoff.
-            if (failed.getStatus().getCode() == Status.Code.UNAVAILABLE) channels.forget(address);
-            throw new IOException(server.nodeId() + " " + what + ": " + reason(failed.getStatus(), deadline), failed);
+            if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) channels.evict(address);
+            throw new IOException(
+                    server.nodeId() + " " + failureDescription + ": " + reason(e.getStatus(), deadline), e);
         }
     }
 
@@ -58,9 +60,9 @@ public final class VolumeServerCalls {
             VolumeServerGrpc.newBlockingStub(channels.to(address))
                     .withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS)
                     .ping(PingRequest.getDefaultInstance());
-        } catch (StatusRuntimeException failed) {
-            if (failed.getStatus().getCode() == Status.Code.UNAVAILABLE) channels.forget(address);
-            throw failed;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) channels.evict(address);
+            throw e;
         }
     }
 

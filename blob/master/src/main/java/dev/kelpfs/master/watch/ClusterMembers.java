@@ -163,7 +163,7 @@ public final class ClusterMembers {
         if (a.equals(b)) return true;
         try {
             return ServerAddress.parse(a).http().equals(ServerAddress.parse(b).http());
-        } catch (IllegalArgumentException notAnAddress) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

@@ -62,7 +62,7 @@ final class LockRingNotifier {
     private void notifyWhenStable(String group, long change) {
         try {
             TimeUnit.NANOSECONDS.sleep(DEBOUNCE_DELAY.toNanos());
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return;
         }

@@ -150,7 +150,7 @@ class AssignerLeaseTest implements LiveTopology.Listener {
             creationStarted.countDown();
             try {
                 creationAllowed.await();
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException();
             }

@@ -57,7 +57,7 @@ class ForwardedOnceTest {
         while (true) {
             try (Socket connection = leader.accept()) {
                 if (connection.getInputStream().read() >= 0) requestsReceived.incrementAndGet();
-            } catch (IOException closed) {
+            } catch (IOException e) {
                 if (leader.isClosed()) return;
             }
         }
@@ -69,7 +69,7 @@ class ForwardedOnceTest {
             if (connection.getInputStream().read() >= 0) requestsReceived.incrementAndGet();
             log.follow(next);
             while (connection.getInputStream().read() >= 0) {}
-        } catch (IOException closed) {
+        } catch (IOException e) {
             // The test has finished.
         }
     }
@@ -121,7 +121,7 @@ class ForwardedOnceTest {
                     new BufferedReader(new InputStreamReader(connection.getInputStream(), StandardCharsets.US_ASCII));
             while (!request.readLine().isEmpty()) {}
             connection.getOutputStream().write(("HTTP/1.1 200 OK\r\n" + rest).getBytes(StandardCharsets.US_ASCII));
-        } catch (IOException closed) {
+        } catch (IOException e) {
             // The test has finished.
         }
     }
@@ -137,7 +137,7 @@ class ForwardedOnceTest {
             connection
                     .getOutputStream()
                     .write("HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\ndone".getBytes(StandardCharsets.US_ASCII));
-        } catch (IOException closed) {
+        } catch (IOException e) {
             // The test has finished.
         }
     }

@@ -33,7 +33,7 @@ class LeaderWaitQueueTest {
     /** For example, an assign request that waited for a new volume. */
     @Test
     void timeSpentOnLeaderDoesNotCountAsWaiting() throws Exception {
-        assertThat(waitQueue.atLeader(this::slowAtFirst)).isEqualTo(SECOND);
+        assertThat(waitQueue.callLeader(this::slowAtFirst)).isEqualTo(SECOND);
     }
 
     private ServerAddress slowAtFirst(Leader leader) throws LeaderWaitQueue.RetryableException {
@@ -47,7 +47,7 @@ class LeaderWaitQueueTest {
 
     @Test
     void retriesAreLimited() {
-        assertThatThrownBy(() -> waitQueue.atLeader(leader -> {
+        assertThatThrownBy(() -> waitQueue.callLeader(leader -> {
                     advanceClock(Duration.ofSeconds(5));
                     log.follow(leader.address().equals(FIRST) ? SECOND : FIRST);
                     throw new LeaderWaitQueue.RetryableException("it died, too", null);
@@ -62,14 +62,14 @@ class LeaderWaitQueueTest {
         CountDownLatch done = new CountDownLatch(1);
         try (ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < MANY; i++) {
-                clients.submit(() -> waitQueue.atLeader(leader -> {
+                clients.submit(() -> waitQueue.callLeader(leader -> {
                     arrived.countDown();
                     return done.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
                 }));
             }
             try {
                 assertThat(arrived.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
-                assertThat(waitQueue.atLeader(Leader::address)).isEqualTo(FIRST);
+                assertThat(waitQueue.callLeader(Leader::address)).isEqualTo(FIRST);
             } finally {
                 done.countDown();
             }

@@ -129,7 +129,7 @@ class ProactiveGrowthTest implements LiveTopology.Listener {
                     started.countDown();
                     try {
                         if (othersAreDone.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) task.run();
-                    } catch (InterruptedException closed) {
+                    } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }
                 }));

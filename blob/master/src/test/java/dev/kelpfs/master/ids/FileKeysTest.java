@@ -153,7 +153,7 @@ class FileKeysTest {
                     assertThat(refilled.tryAcquire(60, TimeUnit.SECONDS)).isTrue();
                 }
             }
-        } catch (IOException crashed) {
+        } catch (IOException e) {
             return highest;
         }
         return highest;

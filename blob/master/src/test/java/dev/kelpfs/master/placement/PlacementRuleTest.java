@@ -70,12 +70,14 @@ class PlacementRuleTest {
         List<CandidateNode> one = List.of(new CandidateNode("a", "dc1", "r1", "h1", 5));
         assertThat(reason(List.of(), "000")).contains("no volume server is connected");
         assertThat(reason(one, "001"))
-                .isEqualTo("replication 001 needs 2 servers in one rack, but only 1 is known; start another volume server");
+                .isEqualTo(
+                        "replication 001 needs 2 servers in one rack, but only 1 is known; start another volume server");
         assertThat(reason(one, "010"))
                 .isEqualTo(
                         "replication 010 needs 2 racks in one data center, but only 1 is known; start a volume server with -rack");
         assertThat(reason(one, "100"))
-                .isEqualTo("replication 100 needs 2 data centers, but only 1 is known; start a volume server with -dataCenter");
+                .isEqualTo(
+                        "replication 100 needs 2 data centers, but only 1 is known; start a volume server with -dataCenter");
     }
 
     @Test
@@ -107,7 +109,7 @@ class PlacementRuleTest {
         List<CandidateNode> full = List.of(new CandidateNode("a", "dc1", "r1", "h1", 0));
         assertThat(PlacementRule.choose(full, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), ANY))
                 .isInstanceOf(PlacementResult.NoSlots.class);
-        assertThat(PlacementRule.possible(full, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), ANY))
+        assertThat(PlacementRule.checkFeasible(full, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), ANY))
                 .isInstanceOf(PlacementResult.Chosen.class);
     }
 

@@ -12,8 +12,8 @@ class NodeRecoveryTest {
      */
     @Test
     void silenceTimeoutGrowsWithClusterSize() {
-        assertThat(NodeRecovery.silenceTimeout(3)).isLessThan(Duration.ofMillis(2_100));
-        assertThat(NodeRecovery.silenceTimeout(100)).isEqualTo(Duration.ofSeconds(5));
-        assertThat(NodeRecovery.silenceTimeout(10_000)).isEqualTo(Duration.ofSeconds(30));
+        assertThat(NodeRecovery.responseTimeout(3)).isLessThan(Duration.ofMillis(2_100));
+        assertThat(NodeRecovery.responseTimeout(100)).isEqualTo(Duration.ofSeconds(5));
+        assertThat(NodeRecovery.responseTimeout(10_000)).isEqualTo(Duration.ofSeconds(30));
     }
 }

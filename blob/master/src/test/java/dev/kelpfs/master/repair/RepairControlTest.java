@@ -112,7 +112,7 @@ class RepairControlTest {
                 List.of(PlannedRepair.ofDivergedReplicas(
                         underReplicatedCluster().volumes().getFirst())),
                 List.of());
-        assertThat(control.mayStartShort(control.replicas, SEVEN)).isTrue();
+        assertThat(control.mayStartReconciliation(control.replicas, SEVEN)).isTrue();
         assertThatThrownBy(() -> postpone(SEVEN))
                 .hasMessageContaining("are being reconciled; this finishes quickly and cannot be postponed");
     }

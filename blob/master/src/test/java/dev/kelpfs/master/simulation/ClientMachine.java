@@ -78,7 +78,7 @@ final class ClientMachine {
                 else if (streams) assignOverStream();
                 else assign(anyMaster(), assignRequest()).ifPresent(this::store);
             }
-        } catch (InterruptedException never) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -235,9 +235,9 @@ final class ClientMachine {
         VirtualTime.Timer limit = process.after(STORE_TIMEOUT, () -> response.complete(Optional.empty()));
         try {
             return response.get();
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
-        } catch (InterruptedException never) {
+        } catch (ExecutionException e) {
+            throw new IllegalStateException(e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return Optional.empty();
         } finally {

@@ -73,8 +73,8 @@ final class MasterMachine {
         parts = created;
         try {
             created.start();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -46,7 +46,7 @@ final class Recovery {
                                 .forEach(server -> world.files()
                                         .read(file, server, server.store.holds(file.volume(), file.key()))));
                 done = true;
-            } catch (InterruptedException never) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });

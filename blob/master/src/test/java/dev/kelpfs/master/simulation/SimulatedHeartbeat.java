@@ -169,7 +169,7 @@ final class SimulatedHeartbeat {
 
         void begin() {
             Channel channel = channels.to(master);
-            if (server.isKelp) channel = ClientInterceptors.intercept(channel, KelpPeerHeader.announced());
+            if (server.isKelp) channel = ClientInterceptors.intercept(channel, KelpPeerHeader.announcer());
             out = SeaweedGrpc.newStub(channel).sendHeartbeat(this);
             sendRaw(full());
         }

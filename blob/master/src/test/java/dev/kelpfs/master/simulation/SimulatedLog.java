@@ -69,8 +69,8 @@ final class SimulatedLog implements StateLog {
     private static MasterState restored(ConsensusDisk disk) {
         try {
             return disk.snapshot == null ? new MasterState() : MasterState.restore(disk.snapshot);
-        } catch (UnknownVersionException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (UnknownVersionException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -170,8 +170,8 @@ final class SimulatedLog implements StateLog {
     private ApplyResult apply(MasterCommand command) {
         try {
             return state.apply(state.appliedIndex() + 1, command);
-        } catch (UnknownVersionException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (UnknownVersionException e) {
+            throw new IllegalStateException(e);
         }
     }
 

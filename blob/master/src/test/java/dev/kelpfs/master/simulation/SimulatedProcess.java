@@ -54,11 +54,11 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
                     .getDeclaredMethod("newVirtualThread", Executor.class, String.class, int.class, Runnable.class);
             method.setAccessible(true);
             return MethodHandles.lookup().unreflect(method);
-        } catch (ReflectiveOperationException | RuntimeException other) {
+        } catch (ReflectiveOperationException | RuntimeException e) {
             throw new IllegalStateException(
                     "the simulation needs a custom virtual thread scheduler, which this JDK does not allow;"
                             + " run it on JDK 25 with --add-opens java.base/java.lang=ALL-UNNAMED",
-                    other);
+                    e);
         }
     }
 
@@ -69,15 +69,15 @@ final class SimulatedProcess implements Executor, Ticker, InstantSource {
             Thread thread = (Thread) NEW_THREAD.invokeExact((Executor) this, machine.name, 0, (Runnable) () -> {
                 try {
                     task.run();
-                } catch (RuntimeException | Error bug) {
-                    history.bug(machine.name, bug);
+                } catch (RuntimeException | Error e) {
+                    history.bug(machine.name, e);
                 }
             });
             thread.start();
-        } catch (RuntimeException | Error failed) {
-            throw failed;
-        } catch (Throwable unexpected) {
-            throw new IllegalStateException(unexpected);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new IllegalStateException(e);
         }
     }
 

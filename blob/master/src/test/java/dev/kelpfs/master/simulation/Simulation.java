@@ -111,8 +111,8 @@ final class Simulation {
             try {
                 Outcome outcome = simulation.run();
                 if (last || !simulation.time.wasDisturbed()) return outcome;
-            } catch (InvariantViolationException broken) {
-                if (last || !simulation.time.wasDisturbed()) throw broken;
+            } catch (InvariantViolationException e) {
+                if (last || !simulation.time.wasDisturbed()) throw e;
             }
         }
     }

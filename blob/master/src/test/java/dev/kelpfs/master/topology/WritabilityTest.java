@@ -231,7 +231,7 @@ class WritabilityTest {
         assertThat(cluster.topology.defects())
                 .singleElement()
                 .satisfies(volume -> assertThat(volume.id()).isEqualTo(new VolumeId(3)));
-        assertThat(cluster.topology.heldBack()).isEmpty();
+        assertThat(cluster.topology.degradedNodes()).isEmpty();
         cluster.topology.streamEnded(b);
         assertThat(cluster.topology.layoutUse()).containsExactly(new LayoutUse(Cluster.key("001"), 0, 0, 3));
     }

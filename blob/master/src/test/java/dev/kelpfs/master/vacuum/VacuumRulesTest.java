@@ -76,8 +76,8 @@ class VacuumRulesTest {
         CompletableFuture<Boolean> waiting = CompletableFuture.supplyAsync(() -> {
             try {
                 return slots.take(pending).isEmpty();
-            } catch (InterruptedException interrupted) {
-                throw new IllegalStateException(interrupted);
+            } catch (InterruptedException e) {
+                throw new IllegalStateException(e);
             }
         });
         slots.clear(pending);
@@ -107,8 +107,8 @@ class VacuumRulesTest {
     private static VolumeView take(VacuumConcurrency slots, List<VolumeView> pending) {
         try {
             return slots.take(pending).orElseThrow();
-        } catch (InterruptedException interrupted) {
-            throw new IllegalStateException(interrupted);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException(e);
         }
     }
 

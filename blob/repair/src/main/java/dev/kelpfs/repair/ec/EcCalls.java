@@ -43,9 +43,10 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     }
 
     /** Runs a long-running, cancellable call, such as a bulk copy or an encode. */
-    private <A> A callLong(String what, ServerAddress server, Function<VolumeServerBlockingStub, A> call)
+    private <A> A callLong(String operation, ServerAddress server, Function<VolumeServerBlockingStub, A> call)
             throws StepFailedException {
-        return context.cancellation().during(() -> servers().invoke(what, server, VolumeServers.LONG_TIMEOUT, call));
+        return context.cancellation()
+                .runCancellable(() -> servers().invoke(operation, server, VolumeServers.LONG_TIMEOUT, call));
     }
 
     private static List<Integer> shardIds(int bits) {
@@ -95,7 +96,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     /** Generates all shards of a regular volume on its server. */
     void encode(ServerAddress server, ShardRatio ratio) throws StepFailedException {
         if (!ratio.equals(ShardRatio.DEFAULT)) {
-            context.cancellation().during(() -> {
+            context.cancellation().runCancellable(() -> {
                 new EncodingCalls(context.channels()).encode(server, id, collection, ratio);
                 return ratio;
             });
@@ -183,13 +184,13 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                             server,
                             VolumeServers.SHORT_TIMEOUT,
                             stub -> stub.volumeEcShardsMount(request.build()));
-        } catch (StepFailedException partial) {
+        } catch (StepFailedException e) {
             // The server reports an error for shards it lacks, but still mounts the rest.
-            if (partial.isUnreachable()) return 0;
+            if (e.isUnreachable()) return 0;
         }
         try {
             return mounted(server);
-        } catch (StepFailedException none) {
+        } catch (StepFailedException e) {
             return 0;
         }
     }
@@ -280,9 +281,9 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                 .build();
         try {
             callLong("decode volume " + id, server, stub -> stub.volumeEcShardsToVolume(request));
-        } catch (StepFailedException failed) {
-            if (ErrorCode.of(failed) == ErrorCode.VOLUME_EMPTY) return false;
-            throw failed;
+        } catch (StepFailedException e) {
+            if (ErrorCode.of(e) == ErrorCode.VOLUME_EMPTY) return false;
+            throw e;
         }
         servers()
                 .invoke(
@@ -297,7 +298,7 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
     }
 
     /** Verifies the shards with a full scrub, which reads every file from both local and remote shards. */
-    ScrubEcVolumeResponse readAll(ServerAddress server) throws StepFailedException {
+    ScrubEcVolumeResponse scrub(ServerAddress server) throws StepFailedException {
         return callLong(
                 "read all files in the shards of volume " + id,
                 server,

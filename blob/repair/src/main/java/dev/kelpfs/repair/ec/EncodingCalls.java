@@ -29,9 +29,9 @@ record EncodingCalls(RpcChannels channels) {
             return Optional.of(stub(server, LIST_TIMEOUT)
                     .list(EncodingsRequest.getDefaultInstance())
                     .getVolumesList());
-        } catch (StatusRuntimeException failed) {
-            if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
-            throw failed("list EC shard ratios", server, failed);
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
+            throw failed("list EC shard ratios", server, e);
         }
     }
 
@@ -39,7 +39,7 @@ record EncodingCalls(RpcChannels channels) {
     void encode(ServerAddress server, VolumeId volume, CollectionName collection, ShardRatio ratio)
             throws StepFailedException {
         try {
-            new VolumeServers(channels).requireResponse(server);
+            new VolumeServers(channels).requireReachable(server);
             stub(server, VolumeServers.LONG_TIMEOUT)
                     .encode(EncodeRequest.newBuilder()
                             .setVolumeId(volume.bits())
@@ -47,8 +47,8 @@ record EncodingCalls(RpcChannels channels) {
                             .setDataShards(ratio.data())
                             .setParityShards(ratio.parity())
                             .build());
-        } catch (StatusRuntimeException failed) {
-            throw failed("encode volume " + volume + " with ratio " + ratio, server, failed);
+        } catch (StatusRuntimeException e) {
+            throw failed("encode volume " + volume + " with ratio " + ratio, server, e);
         }
     }
 
@@ -57,8 +57,8 @@ record EncodingCalls(RpcChannels channels) {
                 .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static StepFailedException failed(String what, ServerAddress server, StatusRuntimeException failed) {
+    private static StepFailedException failed(String operation, ServerAddress server, StatusRuntimeException failed) {
         return new StepFailedException(
-                server + " failed to " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+                server + " failed to " + operation + ": " + GrpcStatusText.of(failed.getStatus()), failed);
     }
 }

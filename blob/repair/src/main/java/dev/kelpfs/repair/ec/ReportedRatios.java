@@ -69,8 +69,8 @@ public final class ReportedRatios implements ShardRatios {
                 if (run.holders().contains(holder))
                     known.put(new Key(run.volume(), run.encodeEpochNanos()), ShardRatio.DEFAULT);
             }
-        } catch (StepFailedException unreachable) {
-            LOG.debug("{}", unreachable.getMessage());
+        } catch (StepFailedException e) {
+            LOG.debug("{}", e.getMessage());
         }
     }
 }

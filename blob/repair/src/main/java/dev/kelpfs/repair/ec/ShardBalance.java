@@ -66,9 +66,9 @@ public final class ShardBalance {
      *
      * @return the steps for each volume that needs changes
      */
-    public static List<Steps> plan(EcCluster cluster, Predicate<VolumeShards> wanted) {
+    public static List<Steps> plan(EcCluster cluster, Predicate<VolumeShards> selected) {
         ShardBalance balance = new ShardBalance(cluster);
-        cluster.ecVolumes().values().stream().filter(wanted).forEach(balance::spread);
+        cluster.ecVolumes().values().stream().filter(selected).forEach(balance::spread);
         while (balance.moveToEmptierServer()) {
             // Terminates because every move reduces the usage of the fullest servers.
         }

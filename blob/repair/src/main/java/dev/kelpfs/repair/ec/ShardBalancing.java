@@ -75,9 +75,9 @@ public final class ShardBalancing {
             throws StepFailedException {
         int found = 0;
         for (ServerAddress other : steps.volume().shards().keySet()) {
-            int stay = steps.volume().on(other) & ~steps.surplus().getOrDefault(other, 0);
-            if (other.equals(server) || (stay & shards) == 0) continue;
-            found |= calls.mounted(other) & stay;
+            int retained = steps.volume().on(other) & ~steps.surplus().getOrDefault(other, 0);
+            if (other.equals(server) || (retained & shards) == 0) continue;
+            found |= calls.mounted(other) & retained;
             // Copy the deletion journal first, since this server may have deletions that the others missed.
             calls.copyJournal(server, other);
         }

@@ -26,7 +26,7 @@ public final class ShardRebuild {
         int missing = volume.missing();
         if (missing == 0) return;
         if (!volume.isReadable()) throw new StepFailedException(volume.tooFewShards());
-        ServerAddress rebuilder = volume.holderOfMost(volume.ratio().allBits());
+        ServerAddress rebuilder = volume.serverWithMostShards(volume.ratio().allBits());
         int copied = 0;
         try {
             for (Map.Entry<ServerAddress, Integer> holder : volume.shards().entrySet()) {

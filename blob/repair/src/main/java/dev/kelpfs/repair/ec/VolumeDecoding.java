@@ -106,7 +106,7 @@ public final class VolumeDecoding {
             throw new StepFailedException(
                     volume + " is missing data shards; run ec.rebuild -volumeIds=" + volume.id() + " -apply first");
         }
-        ServerAddress target = volume.holderOfMost(volume.ratio().dataBits());
+        ServerAddress target = volume.serverWithMostShards(volume.ratio().dataBits());
         int localShards = volume.on(target);
         for (Map.Entry<ServerAddress, Integer> holder : volume.shards().entrySet()) {
             if (holder.getKey().equals(target)) continue;

@@ -122,7 +122,7 @@ public final class VolumeEncoding {
         for (ServerAddress replica : addresses) calls.markWritable(replica);
         context.progress()
                 .accept(reconciler
-                        .reconcile(id, addresses, ReplicaReconciler.Mode.UNITE)
+                        .reconcile(id, addresses, ReplicaReconciler.Mode.UNION)
                         .text());
         for (ServerAddress replica : addresses) calls.markReadOnly(replica);
         ReplicaReconciler.Result now = reconciler.reconcile(id, addresses, ReplicaReconciler.Mode.COMPARE);
@@ -162,7 +162,7 @@ public final class VolumeEncoding {
                         replicas.stream().noneMatch(replica -> replica.server().equals(server)))
                 .findFirst()
                 .orElse(source);
-        ScrubEcVolumeResponse found = calls.readAll(reader);
+        ScrubEcVolumeResponse found = calls.scrub(reader);
         if (found.getBrokenVolumeIdsCount() > 0 || found.getTotalFiles() != files) {
             throw new StepFailedException("shard verification failed for volume " + id + ": read "
                     + found.getTotalFiles() + " of " + files + " files: " + String.join("; ", found.getDetailsList()));
@@ -181,9 +181,9 @@ public final class VolumeEncoding {
             for (PlainReplica replica : replicas) {
                 if (!replica.volume().getReadOnly()) calls.markWritable(replica.server());
             }
-        } catch (StepFailedException failed) {
+        } catch (StepFailedException e) {
             context.progress()
-                    .accept("volume " + id + " was left read-only: " + failed.getMessage()
+                    .accept("volume " + id + " was left read-only: " + e.getMessage()
                             + "; rerun the encoding or run volume.mark -writable");
         }
     }

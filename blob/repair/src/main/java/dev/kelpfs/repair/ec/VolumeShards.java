@@ -60,7 +60,7 @@ public record VolumeShards(
     }
 
     /** Returns the server that holds the largest number of the given shards. */
-    ServerAddress holderOfMost(int bits) {
+    ServerAddress serverWithMostShards(int bits) {
         return shards.entrySet().stream()
                 .max(Comparator.<Map.Entry<ServerAddress, Integer>>comparingInt(
                                 entry -> Integer.bitCount(entry.getValue() & bits))

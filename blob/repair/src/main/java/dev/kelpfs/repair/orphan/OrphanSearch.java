@@ -65,7 +65,7 @@ public final class OrphanSearch {
         long[] bytes = new long[1];
         long all = files.forEachStoredBefore(volume, server.address(), storedBefore, new ReplicaFiles.Visitor() {
             @Override
-            public boolean isWanted(long keyBits) {
+            public boolean accepts(long keyBits) {
                 return orphans.size() < MAX_ORPHANS && !referenced.contains(volume, keyBits);
             }
 

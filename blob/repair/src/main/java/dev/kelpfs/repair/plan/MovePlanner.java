@@ -48,12 +48,12 @@ public final class MovePlanner {
      * Plans moves until server usage is roughly even. A move is planned only if it leaves the source at least as full
      * as the target, so moves are never reversed.
      */
-    public static List<VolumeStep> balance(ClusterView cluster, Predicate<ReplicatedVolume> wanted) {
+    public static List<VolumeStep> balance(ClusterView cluster, Predicate<ReplicatedVolume> selected) {
         MovePlanner planner = new MovePlanner(cluster);
         Set<DiskType> types = new HashSet<>();
         cluster.servers().forEach(server -> types.addAll(server.slots().keySet()));
         List<ReplicatedVolume> volumes =
-                cluster.volumes().stream().filter(wanted).toList();
+                cluster.volumes().stream().filter(selected).toList();
         for (DiskType type : types.stream().sorted().toList()) {
             int before;
             do {

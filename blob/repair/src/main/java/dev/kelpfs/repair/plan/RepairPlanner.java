@@ -42,13 +42,13 @@ public final class RepairPlanner {
     /**
      * Plans the next step for every selected volume.
      *
-     * @param wanted selects the volumes
+     * @param selected selects the volumes
      */
-    public static List<VolumeStep> plan(ClusterView cluster, Predicate<ReplicatedVolume> wanted) {
+    public static List<VolumeStep> plan(ClusterView cluster, Predicate<ReplicatedVolume> selected) {
         RepairPlanner planner = new RepairPlanner(cluster);
         // Volumes with the fewest replicas come first, because they are most at risk.
         return cluster.volumes().stream()
-                .filter(wanted)
+                .filter(selected)
                 .sorted(Comparator.comparingInt(volume -> volume.replicas().size()))
                 .flatMap(volume -> planner.next(volume).stream())
                 .toList();

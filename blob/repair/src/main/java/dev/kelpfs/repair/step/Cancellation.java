@@ -29,7 +29,7 @@ public final class Cancellation {
      *
      * @throws StepFailedException if they fail or are cancelled
      */
-    public <A> A during(Calls<A> calls) throws StepFailedException {
+    public <A> A runCancellable(Calls<A> calls) throws StepFailedException {
         Context before = context.attach();
         try {
             return calls.run();

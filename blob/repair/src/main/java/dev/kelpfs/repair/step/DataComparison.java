@@ -73,11 +73,11 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
                 }
             }
             return files;
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             throw new StepFailedException(
                     server + " failed to return the checksums of volume " + volume + ": "
-                            + GrpcStatusText.of(failed.getStatus()),
-                    failed);
+                            + GrpcStatusText.of(e.getStatus()),
+                    e);
         }
     }
 }

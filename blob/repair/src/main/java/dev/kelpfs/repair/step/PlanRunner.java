@@ -113,12 +113,12 @@ public final class PlanRunner {
             List<Outcome> outcomes = new ArrayList<>();
             try {
                 for (Future<Optional<Outcome>> one : running) one.get().ifPresent(outcomes::add);
-            } catch (InterruptedException stop) {
+            } catch (InterruptedException e) {
                 threads.shutdownNow();
-                throw stop;
-            } catch (ExecutionException bug) {
+                throw e;
+            } catch (ExecutionException e) {
                 threads.shutdownNow();
-                throw new IllegalStateException("unexpected error in repair step", bug.getCause());
+                throw new IllegalStateException("unexpected error in repair step", e.getCause());
             }
             return outcomes;
         }
@@ -168,10 +168,10 @@ public final class PlanRunner {
                         step,
                         true,
                         runner.run(step, mayContinue, bytes -> observer.progress(step, bytes), cancellation));
-            } catch (StepFailedException failed) {
-                LOG.debug("{}", step.describe(), failed);
-                if (failed.isUnreachable()) unreachable.putIfAbsent(servers(step), String.valueOf(failed.getMessage()));
-                outcome = new Outcome(step, false, String.valueOf(failed.getMessage()));
+            } catch (StepFailedException e) {
+                LOG.debug("{}", step.describe(), e);
+                if (e.isUnreachable()) unreachable.putIfAbsent(servers(step), String.valueOf(e.getMessage()));
+                outcome = new Outcome(step, false, String.valueOf(e.getMessage()));
             }
         }
         observer.ended(outcome);

@@ -96,18 +96,18 @@ record RecordChanges(
      *
      * @return false if the server does not support the call
      */
-    private boolean tryChange(String what, Row row, ServerAddress server, RecordChange change)
+    private boolean tryChange(String operation, Row row, ServerAddress server, RecordChange change)
             throws StepFailedException {
         try {
             VolumesGrpc.newBlockingStub(servers.channels().to(server))
                     .withDeadlineAfter(VolumeServers.FILE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .changeRecord(change);
             return true;
-        } catch (StatusRuntimeException failed) {
-            if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return false;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return false;
             throw new StepFailedException(
-                    server + " failed to " + what + " file " + name(row) + ": " + GrpcStatusText.of(failed.getStatus()),
-                    failed);
+                    server + " failed to " + operation + " file " + name(row) + ": " + GrpcStatusText.of(e.getStatus()),
+                    e);
         }
     }
 

@@ -107,9 +107,9 @@ final class RemoteIndex implements AutoCloseable {
         servers.invoke(
                 "send the deletion journal of volume " + volume.id(), holder, VolumeServers.LONG_TIMEOUT, stub -> {
                     ByteString rest = ByteString.EMPTY;
-                    for (Iterator<CopyFileResponse> pieces = stub.copyFile(shardFile(volume, ".ecj"));
-                            pieces.hasNext(); ) {
-                        ByteString buffered = rest.concat(pieces.next().getFileContent());
+                    for (Iterator<CopyFileResponse> chunks = stub.copyFile(shardFile(volume, ".ecj"));
+                            chunks.hasNext(); ) {
+                        ByteString buffered = rest.concat(chunks.next().getFileContent());
                         ByteBuffer rows = buffered.asReadOnlyByteBuffer();
                         while (rows.remaining() >= Long.BYTES) keys.add(rows.getLong());
                         rest = buffered.substring(buffered.size() - rows.remaining());
@@ -131,18 +131,18 @@ final class RemoteIndex implements AutoCloseable {
                 .build();
     }
 
-    private static long read(Iterator<CopyFileResponse> pieces, NeedleIndex index) {
+    private static long read(Iterator<CopyFileResponse> chunks, NeedleIndex index) {
         long bytes = 0;
         ByteString rest = ByteString.EMPTY;
-        while (pieces.hasNext()) {
-            ByteString piece = pieces.next().getFileContent();
-            bytes += piece.size();
-            ByteString buffered = rest.concat(piece);
+        while (chunks.hasNext()) {
+            ByteString chunk = chunks.next().getFileContent();
+            bytes += chunk.size();
+            ByteString buffered = rest.concat(chunk);
             ByteBuffer rows = buffered.asReadOnlyByteBuffer();
-            int whole = buffered.size() / IndexRow.BYTES * IndexRow.BYTES;
-            for (int at = 0; at < whole; at += IndexRow.BYTES)
+            int completeRowBytes = buffered.size() / IndexRow.BYTES * IndexRow.BYTES;
+            for (int at = 0; at < completeRowBytes; at += IndexRow.BYTES)
                 index.apply(IndexRow.keyBits(rows, at), IndexRow.entry(rows, at));
-            rest = buffered.substring(whole);
+            rest = buffered.substring(completeRowBytes);
         }
         return bytes;
     }
@@ -178,8 +178,8 @@ final class RemoteIndex implements AutoCloseable {
         ByteString content =
                 servers.invoke("send the tombstones of volume " + volume, server, VolumeServers.LONG_TIMEOUT, stub -> {
                     ByteString all = ByteString.EMPTY;
-                    for (Iterator<CopyFileResponse> pieces = stub.copyFile(request); pieces.hasNext(); ) {
-                        all = all.concat(pieces.next().getFileContent());
+                    for (Iterator<CopyFileResponse> chunks = stub.copyFile(request); chunks.hasNext(); ) {
+                        all = all.concat(chunks.next().getFileContent());
                     }
                     return all;
                 });

@@ -42,7 +42,7 @@ public final class ReplicaFiles {
          * Returns whether to visit the file. Timestamps are fetched from the server only for files that pass this
          * filter.
          */
-        boolean isWanted(long keyBits);
+        boolean accepts(long keyBits);
 
         /**
          * Visits a file.
@@ -59,17 +59,17 @@ public final class ReplicaFiles {
      */
     public long forEachStoredBefore(VolumeId volume, ServerAddress server, Instant storedBefore, Visitor visitor)
             throws StepFailedException {
-        List<long[]> wanted = new ArrayList<>();
+        List<long[]> selected = new ArrayList<>();
         long[] all = new long[1];
         try (RemoteIndex index = RemoteIndex.fetch(servers, volume, server, random)) {
             index.entries().forEach((keyBits, entry) -> {
                 if (!IndexEntry.isLive(entry)) return;
                 all[0]++;
-                if (visitor.isWanted(keyBits)) wanted.add(new long[] {keyBits, entry});
+                if (visitor.accepts(keyBits)) selected.add(new long[] {keyBits, entry});
             });
         }
         long limit = EpochNanos.of(storedBefore);
-        for (long[] row : wanted) {
+        for (long[] row : selected) {
             if (storedNanos(volume, row[0], row[1], server) < limit)
                 visitor.visit(new NeedleKey(row[0]), IndexEntry.bodyBytes(row[1]));
         }

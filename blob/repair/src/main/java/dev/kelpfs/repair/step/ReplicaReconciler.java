@@ -30,7 +30,7 @@ public final class ReplicaReconciler {
          * Like {@link #RECONCILE}, but also restores missing files to a replica that has no tombstones, at the risk of
          * resurrecting deleted files. Use this when a file held by only one replica must not be lost.
          */
-        UNITE
+        UNION
     }
 
     private final VolumeServers servers;
@@ -217,7 +217,7 @@ public final class ReplicaReconciler {
         try (RemoteIndex from = RemoteIndex.fetch(servers, volume, first, random);
                 RemoteIndex to = RemoteIndex.fetch(servers, volume, second, random)) {
             tombstones = to.tombstones(servers, volume);
-            if (tombstones.isEmpty() && mode == Mode.UNITE) tombstones = Optional.of(Tombstones.NONE);
+            if (tombstones.isEmpty() && mode == Mode.UNION) tombstones = Optional.of(Tombstones.NONE);
             differences = ReplicaDifferences.between(from.entries(), to.entries(), tombstones);
             changes = new RecordChanges(
                     servers,

@@ -125,9 +125,9 @@ public final class StepRunner {
         VolumeDigest digest;
         try {
             digest = copy(volume, step.source(), target, progress, cancellation);
-        } catch (StepFailedException failed) {
-            rollBack(volume, source, target, writable, mayContinue, failed);
-            throw failed;
+        } catch (StepFailedException e) {
+            rollBack(volume, source, target, writable, mayContinue, e);
+            throw e;
         }
         requireLock(mayContinue, volume, source);
         delete(volume, source);
@@ -154,8 +154,8 @@ public final class StepRunner {
                     source,
                     VolumeServers.SHORT_TIMEOUT,
                     stub -> stub.volumeMarkWritable(thaw));
-        } catch (StepFailedException rollbackFailure) {
-            cause.addSuppressed(rollbackFailure);
+        } catch (StepFailedException e) {
+            cause.addSuppressed(e);
         }
     }
 
@@ -173,14 +173,14 @@ public final class StepRunner {
                 .setIoBytePerSecond(bytesPerSecond.getAsLong())
                 .build();
         try {
-            long lastAppend = cancellation.during(() -> servers.invoke(
+            long lastAppend = cancellation.runCancellable(() -> servers.invoke(
                     "copy volume " + volume + " from " + source,
                     target,
                     VolumeServers.LONG_TIMEOUT,
                     stub -> receive(stub.volumeCopy(request), progress)));
             return catchUp(volume, source, target, lastAppend);
-        } catch (StepFailedException failed) {
-            if (!cancellation.isCancelled() || !isOn(volume, target)) throw failed;
+        } catch (StepFailedException e) {
+            if (!cancellation.isCancelled() || !isOn(volume, target)) throw e;
             // The copy completed before it could be cancelled, and may be missing later writes.
             ReplicaReconciler.Result result =
                     reconciler.reconcile(volume, List.of(source, target), ReplicaReconciler.Mode.RECONCILE);

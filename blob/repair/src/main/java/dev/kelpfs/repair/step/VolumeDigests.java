@@ -43,7 +43,7 @@ public final class VolumeDigests {
     /** Returns the digests of all volumes on a server, or empty if it is a SeaweedFS server or does not respond. */
     public Optional<Map<VolumeId, VolumeDigest>> ofAll(ServerAddress server) {
         try {
-            servers.requireResponse(server);
+            servers.requireReachable(server);
             Map<VolumeId, VolumeDigest> all = new HashMap<>();
             VolumesGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter(VolumeServers.SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
@@ -51,7 +51,7 @@ public final class VolumeDigests {
                     .getVolumesList()
                     .forEach(found -> all.put(new VolumeId(found.getVolumeId()), digest(found)));
             return Optional.of(all);
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             return Optional.empty();
         }
     }
@@ -97,7 +97,7 @@ public final class VolumeDigests {
                 .setRequireDataHash(requireDataHash)
                 .build();
         try {
-            servers.requireResponse(server);
+            servers.requireReachable(server);
             List<VolumeDigestMessage> found = VolumesGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter(
                             (requireDataHash ? VolumeServers.LONG_TIMEOUT : VolumeServers.SHORT_TIMEOUT).toMillis(),
@@ -109,12 +109,12 @@ public final class VolumeDigests {
                         server + " has no volume " + volume, ErrorCode.VOLUME_NOT_FOUND.asException(Status.NOT_FOUND));
             }
             return Optional.of(found.getFirst());
-        } catch (StatusRuntimeException failed) {
-            if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
             throw new StepFailedException(
                     server + " failed to return the digest of volume " + volume + ": "
-                            + GrpcStatusText.of(failed.getStatus()),
-                    failed);
+                            + GrpcStatusText.of(e.getStatus()),
+                    e);
         }
     }
 

@@ -32,15 +32,16 @@ public record VolumeServers(RpcChannels channels) {
      * @param operation describes the operation for the error message, such as {@code copy volume 3}
      * @throws StepFailedException if the server rejects the call or does not respond in time
      */
-    public <A> A invoke(String what, ServerAddress server, Duration timeout, Function<VolumeServerBlockingStub, A> call)
+    public <A> A invoke(
+            String operation, ServerAddress server, Duration timeout, Function<VolumeServerBlockingStub, A> call)
             throws StepFailedException {
         try {
-            if (timeout.compareTo(FILE_TIMEOUT) > 0) requireResponse(server);
+            if (timeout.compareTo(FILE_TIMEOUT) > 0) requireReachable(server);
             return call.apply(VolumeServerGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             throw new StepFailedException(
-                    server + " failed to " + what + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+                    server + " failed to " + operation + ": " + GrpcStatusText.of(e.getStatus()), e);
         }
     }
 
@@ -49,7 +50,7 @@ public record VolumeServers(RpcChannels channels) {
      *
      * @throws StatusRuntimeException if it does not respond within ten seconds
      */
-    public void requireResponse(ServerAddress server) {
+    public void requireReachable(ServerAddress server) {
         try {
             VolumeServerGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

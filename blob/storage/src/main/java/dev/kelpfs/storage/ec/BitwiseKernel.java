@@ -60,27 +60,27 @@ final class BitwiseKernel implements MatrixKernel {
     private static void doubleAndAdd(long[] sum, long[][] block, int[] added) {
         int next = switch (added.length) {
             case 0 -> {
-                twice(sum);
+                doubleInPlace(sum);
                 yield 0;
             }
             case 1 -> {
-                twiceAnd(sum, block[added[0]]);
+                doubleAndXor(sum, block[added[0]]);
                 yield 1;
             }
             case 2 -> {
-                twiceAnd(sum, block[added[0]], block[added[1]]);
+                doubleAndXor(sum, block[added[0]], block[added[1]]);
                 yield 2;
             }
             case 3 -> {
-                twiceAnd(sum, block[added[0]], block[added[1]], block[added[2]]);
+                doubleAndXor(sum, block[added[0]], block[added[1]], block[added[2]]);
                 yield 3;
             }
             case 4 -> {
-                twiceAnd(sum, block[added[0]], block[added[1]], block[added[2]], block[added[3]]);
+                doubleAndXor(sum, block[added[0]], block[added[1]], block[added[2]], block[added[3]]);
                 yield 4;
             }
             default -> {
-                twiceAnd(sum, block[added[0]], block[added[1]], block[added[2]], block[added[3]], block[added[4]]);
+                doubleAndXor(sum, block[added[0]], block[added[1]], block[added[2]], block[added[3]], block[added[4]]);
                 yield 5;
             }
         };
@@ -89,42 +89,42 @@ final class BitwiseKernel implements MatrixKernel {
         for (; next < added.length; next++) add(sum, block[added[next]]);
     }
 
-    private static void twice(long[] sum) {
+    private static void doubleInPlace(long[] sum) {
         for (int i = 0; i < BLOCK_LONGS; i++) {
             long high = sum[i] & HIGH_BITS;
             sum[i] = (sum[i] ^ high) << 1 ^ (high - (high >>> 7) & POLYNOMIAL);
         }
     }
 
-    private static void twiceAnd(long[] sum, long[] a) {
+    private static void doubleAndXor(long[] sum, long[] a) {
         for (int i = 0; i < BLOCK_LONGS; i++) {
             long high = sum[i] & HIGH_BITS;
             sum[i] = (sum[i] ^ high) << 1 ^ (high - (high >>> 7) & POLYNOMIAL) ^ a[i];
         }
     }
 
-    private static void twiceAnd(long[] sum, long[] a, long[] b) {
+    private static void doubleAndXor(long[] sum, long[] a, long[] b) {
         for (int i = 0; i < BLOCK_LONGS; i++) {
             long high = sum[i] & HIGH_BITS;
             sum[i] = (sum[i] ^ high) << 1 ^ (high - (high >>> 7) & POLYNOMIAL) ^ a[i] ^ b[i];
         }
     }
 
-    private static void twiceAnd(long[] sum, long[] a, long[] b, long[] c) {
+    private static void doubleAndXor(long[] sum, long[] a, long[] b, long[] c) {
         for (int i = 0; i < BLOCK_LONGS; i++) {
             long high = sum[i] & HIGH_BITS;
             sum[i] = (sum[i] ^ high) << 1 ^ (high - (high >>> 7) & POLYNOMIAL) ^ a[i] ^ b[i] ^ c[i];
         }
     }
 
-    private static void twiceAnd(long[] sum, long[] a, long[] b, long[] c, long[] d) {
+    private static void doubleAndXor(long[] sum, long[] a, long[] b, long[] c, long[] d) {
         for (int i = 0; i < BLOCK_LONGS; i++) {
             long high = sum[i] & HIGH_BITS;
             sum[i] = (sum[i] ^ high) << 1 ^ (high - (high >>> 7) & POLYNOMIAL) ^ a[i] ^ b[i] ^ c[i] ^ d[i];
         }
     }
 
-    private static void twiceAnd(long[] sum, long[] a, long[] b, long[] c, long[] d, long[] e) {
+    private static void doubleAndXor(long[] sum, long[] a, long[] b, long[] c, long[] d, long[] e) {
         for (int i = 0; i < BLOCK_LONGS; i++) {
             long high = sum[i] & HIGH_BITS;
             sum[i] = (sum[i] ^ high) << 1 ^ (high - (high >>> 7) & POLYNOMIAL) ^ a[i] ^ b[i] ^ c[i] ^ d[i] ^ e[i];

@@ -41,9 +41,9 @@ final class CodingMatrix {
     }
 
     /** Returns a matrix of the given rows, in the given order. */
-    CodingMatrix select(int[] wanted) {
-        int[][] selected = new int[wanted.length][];
-        for (int i = 0; i < wanted.length; i++) selected[i] = rows[wanted[i]];
+    CodingMatrix select(int[] rowIndexes) {
+        int[][] selected = new int[rowIndexes.length][];
+        for (int i = 0; i < rowIndexes.length; i++) selected[i] = rows[rowIndexes[i]];
         return new CodingMatrix(selected);
     }
 

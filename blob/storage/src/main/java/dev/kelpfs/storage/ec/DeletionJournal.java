@@ -33,7 +33,7 @@ final class DeletionJournal {
 
     /** True if a failed write may have left a journal file incomplete. */
     @GuardedBy("this")
-    private boolean isBehind;
+    private boolean needsResync;
 
     DeletionJournal(Disk disk) {
         this.disk = disk;
@@ -50,7 +50,7 @@ final class DeletionJournal {
             for (long key : read(disk, path)) keys.add(key);
         }
         written.add(own);
-        for (Path path : written) complete(path);
+        for (Path path : written) appendMissingKeys(path);
     }
 
     synchronized boolean contains(long keyBits) {
@@ -77,21 +77,21 @@ final class DeletionJournal {
         for (long key : deleted) {
             if (keys.add(key)) fresh.add(key);
         }
-        if (isBehind) {
-            for (Path path : written) complete(path);
+        if (needsResync) {
+            for (Path path : written) appendMissingKeys(path);
         } else if (!fresh.isEmpty()) {
             ByteBuffer rows = ByteBuffer.allocate(fresh.size() * Long.BYTES);
             fresh.forEach(rows::putLong);
-            isBehind = true;
+            needsResync = true;
             for (Path path : written) append(path, rows.rewind());
         }
-        isBehind = false;
+        needsResync = false;
         return fresh.size();
     }
 
     /** Appends any keys that the given journal file is missing. */
     @GuardedBy("this")
-    private void complete(Path path) throws IOException {
+    private void appendMissingKeys(Path path) throws IOException {
         LongSet present = new LongSet();
         for (long key : read(disk, path)) present.add(key);
         long[] missing = Arrays.stream(keys.toArray())
@@ -124,7 +124,7 @@ final class DeletionJournal {
             long[] keys = new long[rows.remaining() / Long.BYTES];
             rows.asLongBuffer().get(keys);
             return keys;
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException e) {
             return new long[0];
         }
     }

@@ -24,8 +24,8 @@ final class DiskTask {
         if (Thread.currentThread().isVirtual()) {
             try {
                 diskThreads.execute(task);
-            } catch (RejectedExecutionException full) {
-                throw new IOException("disk queue is full; retry shortly", full);
+            } catch (RejectedExecutionException e) {
+                throw new IOException("disk queue is full; retry shortly", e);
             }
         } else {
             task.run();
@@ -35,12 +35,12 @@ final class DiskTask {
             while (true) {
                 try {
                     return task.get();
-                } catch (InterruptedException later) {
+                } catch (InterruptedException e) {
                     // Wait uninterruptibly, because the task still uses a buffer that the caller would free.
                     interrupted = true;
-                } catch (ExecutionException failed) {
-                    if (failed.getCause() instanceof IOException io) throw io;
-                    throw new IllegalStateException("unexpected error during read", failed.getCause());
+                } catch (ExecutionException e) {
+                    if (e.getCause() instanceof IOException io) throw io;
+                    throw new IllegalStateException("unexpected error during read", e.getCause());
                 }
             }
         } finally {

@@ -96,13 +96,13 @@ final class EcEncoder {
 
     private void writeShards(DiskFile dat, StripeLayout layout, Map<Integer, EcFiles> shards, ByteString run)
             throws IOException {
-        Set<EcFiles> places = Set.copyOf(shards.values());
+        Set<EcFiles> destinations = Set.copyOf(shards.values());
         List<ShardWriter> writers = new ArrayList<>();
         try {
             for (int number = 0; number < ratio.total(); number++) {
-                EcFiles place = Objects.requireNonNull(shards.get(number));
-                writers.add(
-                        new ShardWriter(disk, place.shard(number), layout.shardBytes(), ShardChecksums.BLOCK_BYTES));
+                EcFiles destination = Objects.requireNonNull(shards.get(number));
+                writers.add(new ShardWriter(
+                        disk, destination.shard(number), layout.shardBytes(), ShardChecksums.BLOCK_BYTES));
             }
             byte[][] data = new byte[ratio.data()][WINDOW_BYTES];
             byte[][] parity = new byte[ratio.parity()][WINDOW_BYTES];
@@ -126,10 +126,11 @@ final class EcEncoder {
                         layout.shardBytes(),
                         writers.stream().map(ShardWriter::checksums).toList(),
                         run);
-                for (EcFiles place : places) StagedFile.write(disk, place.ecsum(), checksums.encode());
+                for (EcFiles destination : destinations)
+                    StagedFile.write(disk, destination.ecsum(), checksums.encode());
             }
             for (ShardWriter writer : writers) writer.install();
-            for (EcFiles place : places) disk.syncDirectory(place.data());
+            for (EcFiles destination : destinations) disk.syncDirectory(destination.data());
         } finally {
             for (ShardWriter writer : writers) writer.close();
         }

@@ -59,24 +59,24 @@ final class EcRebuild {
      * @throws IOException if too few shards are intact, on a disk error, or on cancellation; nothing is written in that
      *     case
      */
-    int run(EcFiles target, int fromBits, int wantedBits, int replaceable) throws IOException {
+    int run(EcFiles target, int fromBits, int requestedBits, int replaceable) throws IOException {
         int from = fromBits;
-        int wanted = wantedBits;
-        while (wanted != 0) {
+        int requested = requestedBits;
+        while (requested != 0) {
             if (Integer.bitCount(from) < ratio.data()) {
                 throw new IOException("volume " + target.name() + " has only " + Integer.bitCount(from)
                         + " intact shards, but a rebuild needs " + ratio.data());
             }
-            int corrupt = write(target, lowest(from, ratio.data()), wanted);
-            if (corrupt == 0) return wanted;
+            int corrupt = write(target, lowest(from, ratio.data()), requested);
+            if (corrupt == 0) return requested;
             LOG.warn(
                     "ignoring corrupt shards {} of volume {}",
                     Arrays.toString(ShardBits.numbers(corrupt)),
                     target.name());
             from &= ~corrupt;
-            wanted |= corrupt & replaceable;
+            requested |= corrupt & replaceable;
         }
-        return wanted;
+        return requested;
     }
 
     private static int lowest(int bits, int count) {
@@ -90,18 +90,18 @@ final class EcRebuild {
      *
      * @return a bit mask of the corrupt input shards; nothing is written if there are any
      */
-    private int write(EcFiles target, int fromBits, int wantedBits) throws IOException {
+    private int write(EcFiles target, int fromBits, int requestedBits) throws IOException {
         int[] from = ShardBits.numbers(fromBits);
-        int[] wanted = ShardBits.numbers(wantedBits);
+        int[] requested = ShardBits.numbers(requestedBits);
         int blockBytes = expected.map(ShardChecksums::blockBytes).orElse(ShardChecksums.BLOCK_BYTES);
         BlockChecksums[] read = new BlockChecksums[from.length];
         Arrays.setAll(read, i -> new BlockChecksums(layout.shardBytes(), blockBytes));
         List<ShardWriter> writers = new ArrayList<>();
         try {
-            for (int number : wanted)
+            for (int number : requested)
                 writers.add(new ShardWriter(disk, target.shard(number), layout.shardBytes(), blockBytes));
             byte[][] inputs = new byte[from.length][WINDOW_BYTES];
-            byte[][] outputs = new byte[wanted.length][WINDOW_BYTES];
+            byte[][] outputs = new byte[requested.length][WINDOW_BYTES];
             for (long at = 0; at < layout.shardBytes(); at += WINDOW_BYTES) {
                 if (cancelled.getAsBoolean())
                     throw new IOException("rebuild of volume " + target.name() + " was cancelled");
@@ -110,14 +110,14 @@ final class EcRebuild {
                     source.read(from[i], at, ByteBuffer.wrap(inputs[i], 0, bytes));
                     read[i].add(inputs[i], bytes);
                 }
-                ReedSolomon.of(ratio).compute(fromBits, inputs, wantedBits, outputs, bytes);
-                for (int i = 0; i < wanted.length; i++) writers.get(i).write(outputs[i], bytes);
+                ReedSolomon.of(ratio).compute(fromBits, inputs, requestedBits, outputs, bytes);
+                for (int i = 0; i < requested.length; i++) writers.get(i).write(outputs[i], bytes);
             }
             int corrupt = 0;
             for (int i = 0; i < from.length; i++) {
                 if (!isExpected(from[i], read[i].all())) corrupt |= 1 << from[i];
             }
-            if (corrupt == 0) install(target, wanted, writers);
+            if (corrupt == 0) install(target, requested, writers);
             return corrupt;
         } finally {
             for (ShardWriter writer : writers) writer.close();
@@ -128,10 +128,10 @@ final class EcRebuild {
         return expected.isEmpty() || Arrays.equals(expected.get().shards().get(shard), checksums);
     }
 
-    private void install(EcFiles target, int[] wanted, List<ShardWriter> writers) throws IOException {
-        for (int i = 0; i < wanted.length; i++) {
-            if (!isExpected(wanted[i], writers.get(i).checksums())) {
-                throw new IOException("shard " + wanted[i] + " of volume " + target.name()
+    private void install(EcFiles target, int[] requested, List<ShardWriter> writers) throws IOException {
+        for (int i = 0; i < requested.length; i++) {
+            if (!isExpected(requested[i], writers.get(i).checksums())) {
+                throw new IOException("shard " + requested[i] + " of volume " + target.name()
                         + " was rebuilt from intact shards but does not match " + target.ecsum()
                         + "; that file is from another encoder run, remove it and retry");
             }

@@ -58,8 +58,8 @@ public final class EcStore implements AutoCloseable {
             try {
                 if (search.isEncoded(name) && mount(name, -1) == 0)
                     rejected.put(name, NOT_SERVED + "no shard has the expected length");
-            } catch (IOException failed) {
-                rejected.put(name, NOT_SERVED + failed.getMessage());
+            } catch (IOException e) {
+                rejected.put(name, NOT_SERVED + e.getMessage());
             }
         }
         if (!mounted.isEmpty()) LOG.info("mounted shards of {} erasure-coded volumes", mounted.size());

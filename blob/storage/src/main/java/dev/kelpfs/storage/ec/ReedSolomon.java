@@ -53,17 +53,17 @@ public final class ReedSolomon {
      * @param outputBits bit mask of the shards to compute
      * @param outputs receives the computed shards, in shard order
      */
-    public void compute(int fromBits, byte[][] from, int wantedBits, byte[][] wanted, int bytes) {
+    public void compute(int fromBits, byte[][] from, int outputBits, byte[][] outputs, int bytes) {
         if (Integer.bitCount(fromBits) != ratio.data() || from.length != ratio.data()) {
             throw new IllegalArgumentException("expected " + ratio.data() + " input shards, got " + from.length);
         }
-        if (wanted.length != Integer.bitCount(wantedBits) || ((fromBits | wantedBits) & ~allBits()) != 0) {
-            throw new IllegalArgumentException("invalid shards " + Arrays.toString(ShardBits.numbers(wantedBits))
+        if (outputs.length != Integer.bitCount(outputBits) || ((fromBits | outputBits) & ~allBits()) != 0) {
+            throw new IllegalArgumentException("invalid shards " + Arrays.toString(ShardBits.numbers(outputBits))
                     + " requested from a code with " + ratio.total() + " shards");
         }
         if (kernels.size() > MAX_CACHED) kernels.clear();
-        kernels.computeIfAbsent(new KernelKey(fromBits, wantedBits, bytes >= BITWISE_THRESHOLD_BYTES), this::kernel)
-                .multiply(from, wanted, bytes);
+        kernels.computeIfAbsent(new KernelKey(fromBits, outputBits, bytes >= BITWISE_THRESHOLD_BYTES), this::kernel)
+                .multiply(from, outputs, bytes);
     }
 
     private MatrixKernel kernel(KernelKey sets) {

@@ -61,7 +61,7 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
             while (bytes.hasRemaining()) {
                 if (file.read(bytes, bytes.position()) < 0) break;
             }
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException e) {
             return Optional.empty();
         }
         return Optional.of(decode(bytes.flip(), path)).filter(sums -> sums.ratio.equals(ratio));
@@ -81,8 +81,8 @@ public record ShardChecksums(ShardRatio ratio, int blockBytes, long shardBytes, 
         }
         try {
             return of(EcBitrotProtection.parseFrom(file), path);
-        } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException(path + " is corrupt: " + corrupt.getMessage(), corrupt);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException(path + " is corrupt: " + e.getMessage(), e);
         }
     }
 

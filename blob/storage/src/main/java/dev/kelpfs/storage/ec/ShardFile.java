@@ -95,8 +95,8 @@ final class ShardFile {
         if (refCount.decrementAndGet() > 0) return;
         try {
             file.close();
-        } catch (IOException failed) {
-            LOG.warn("failed to close {}: {}", path, failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("failed to close {}: {}", path, e.getMessage());
         }
     }
 

@@ -26,25 +26,25 @@ public final class StripedFile implements DiskFile {
 
     @Override
     public int read(ByteBuffer target, long offset) throws IOException {
-        int wanted = (int) Math.min(target.remaining(), size() - offset);
-        if (wanted <= 0) return target.hasRemaining() ? END_OF_FILE : 0;
+        int length = (int) Math.min(target.remaining(), size() - offset);
+        if (length <= 0) return target.hasRemaining() ? END_OF_FILE : 0;
         int limit = target.limit();
         try {
-            for (Range range : volume.layout().ranges(offset, wanted)) {
+            for (Range range : volume.layout().ranges(offset, length)) {
                 target.limit(target.position() + (int) range.bytes());
                 source.read(range.shard(), range.offset(), target);
             }
         } finally {
             target.limit(limit);
         }
-        return wanted;
+        return length;
     }
 
     @Override
     public int readNow(ByteBuffer target, long offset) throws IOException {
-        int wanted = (int) Math.min(target.remaining(), size() - offset);
-        if (wanted <= 0) return target.hasRemaining() ? END_OF_FILE : 0;
-        Range range = volume.layout().ranges(offset, wanted).getFirst();
+        int length = (int) Math.min(target.remaining(), size() - offset);
+        if (length <= 0) return target.hasRemaining() ? END_OF_FILE : 0;
+        Range range = volume.layout().ranges(offset, length).getFirst();
         int limit = target.limit();
         int start = target.position();
         try {

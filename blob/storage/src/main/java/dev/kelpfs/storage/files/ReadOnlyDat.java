@@ -48,9 +48,9 @@ public record ReadOnlyDat(DiskFile file, Superblock superblock, RecordVersion ve
             }
             if (info.offsetBytes() == 0) UnsupportedFormats.checkIndexWidth(disk, files, dat);
             return new ReadOnlyDat(dat, superblock, version);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             dat.close();
-            throw failed;
+            throw e;
         }
     }
 

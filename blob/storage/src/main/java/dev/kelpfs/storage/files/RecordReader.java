@@ -60,9 +60,9 @@ public final class RecordReader {
             throws IOException {
         long recordBytes = version.recordBytes(bodyBytes);
         if (recordBytes <= BUFFER_BYTES) {
-            ByteBuffer whole = ByteBuffer.allocate((int) recordBytes - version.paddingBytes(bodyBytes));
-            readFully(file, path, whole, offset, offset);
-            return NeedleRecord.parse(whole, version, keyBits, bodyBytes, path, offset)
+            ByteBuffer record = ByteBuffer.allocate((int) recordBytes - version.paddingBytes(bodyBytes));
+            readFully(file, path, record, offset, offset);
+            return NeedleRecord.parse(record, version, keyBits, bodyBytes, path, offset)
                     .metadata();
         }
         NeedleMetadata metadata = metadata(file, path, version, offset, keyBits, bodyBytes);
@@ -107,9 +107,9 @@ public final class RecordReader {
         if (!plausible)
             throw new CorruptRecordException(
                     path, offset, "no record with a body of " + bodyBytes + " bytes starts at this offset");
-        ByteBuffer whole = ByteBuffer.allocate((int) bytes).limit((int) available);
-        readFully(file, path, whole, offset, offset);
-        return RawRecord.of(whole.clear(), version, bodyBytes, path, offset);
+        ByteBuffer record = ByteBuffer.allocate((int) bytes).limit((int) available);
+        readFully(file, path, record, offset, offset);
+        return RawRecord.of(record.clear(), version, bodyBytes, path, offset);
     }
 
     /**

@@ -30,7 +30,7 @@ public final class Tombstones {
 
     private static final int MAGIC = 0x4b54_4d31;
     private static final int HEADER_BYTES = 32;
-    private static final int IDENTITY_BYTES = 4096;
+    private static final int FINGERPRINT_BYTES = 4096;
     private static final int BUFFER_BYTES = 1 << 20;
 
     private final long[] keys;
@@ -80,9 +80,9 @@ public final class Tombstones {
             Optional<Tombstones> found = parse(content.flip(), revision);
             if (found.isEmpty()) return found;
             long datBytes = content.getLong(8);
-            boolean matches = datBytes <= dat.size() && identity(dat, files.dat(), datBytes) == content.getInt(16);
+            boolean matches = datBytes <= dat.size() && fingerprint(dat, files.dat(), datBytes) == content.getInt(16);
             return matches ? found : Optional.empty();
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException e) {
             return Optional.empty();
         }
     }
@@ -127,7 +127,7 @@ public final class Tombstones {
             buffer.putInt(MAGIC)
                     .putInt(revision)
                     .putLong(datBytes)
-                    .putInt(identity(dat, files.dat(), datBytes))
+                    .putInt(fingerprint(dat, files.dat(), datBytes))
                     .putLong(vacuumEpochNanos)
                     .putInt(0);
             CRC32C crc = new CRC32C();
@@ -157,8 +157,8 @@ public final class Tombstones {
      * Returns a fingerprint of the data file: the checksum of the last bytes written by the vacuum, which later appends
      * do not change.
      */
-    private static int identity(DiskFile dat, Path path, long datBytes) throws IOException {
-        ByteBuffer end = ByteBuffer.allocate((int) Math.min(IDENTITY_BYTES, datBytes));
+    private static int fingerprint(DiskFile dat, Path path, long datBytes) throws IOException {
+        ByteBuffer end = ByteBuffer.allocate((int) Math.min(FINGERPRINT_BYTES, datBytes));
         RecordReader.readFully(dat, path, end, datBytes - end.capacity(), datBytes - end.capacity());
         CRC32C crc = new CRC32C();
         crc.update(end.flip());

@@ -46,9 +46,9 @@ public final class UnsupportedFormats {
                         files.vif() + ": leftover of an erasure-coded volume with shards on other servers;"
                                 + " delete the file after confirming that the shards exist");
             }
-        } catch (CorruptVolumeInfoException corrupt) {
+        } catch (CorruptVolumeInfoException e) {
             throw new VolumeRejectedException(
-                    corrupt.getMessage() + "; the data file is also missing, so the location of the data is unknown;"
+                    e.getMessage() + "; the data file is also missing, so the location of the data is unknown;"
                             + " restore the files from a copy or delete them");
         }
         if (disk.exists(files.idx()) && disk.size(files.idx()) > 0) {

@@ -38,7 +38,7 @@ public final class VolumeInfoFile {
     private static final JsonFactory JSON = new JsonFactory();
 
     /** The known field names. Writers always emit every field they know, even with a default value. */
-    private static final Set<String> NAMES = Set.of(
+    private static final Set<String> KNOWN_FIELDS = Set.of(
             "files",
             "version",
             "replication",
@@ -91,7 +91,7 @@ public final class VolumeInfoFile {
                 last = cached;
             }
             return Optional.of(cached.info);
-        } catch (NoSuchFileException missing) {
+        } catch (NoSuchFileException e) {
             return Optional.empty();
         }
     }
@@ -114,11 +114,9 @@ public final class VolumeInfoFile {
             }
             members.checkFieldNames(path);
             return members.info();
-        } catch (JacksonException | NumberFormatException malformed) {
+        } catch (JacksonException | NumberFormatException e) {
             throw new CorruptVolumeInfoException(
-                    path,
-                    String.valueOf(malformed.getMessage()).lines().findFirst().orElse(""),
-                    malformed);
+                    path, String.valueOf(e.getMessage()).lines().findFirst().orElse(""), e);
         }
     }
 
@@ -185,7 +183,7 @@ public final class VolumeInfoFile {
 
         void accept(String name, JsonParser in) {
             String member = ALIASES.getOrDefault(name, name);
-            (NAMES.contains(member) ? known : unknown).add(member);
+            (KNOWN_FIELDS.contains(member) ? known : unknown).add(member);
             switch (member) {
                 case "files" -> remoteFiles = elements(in);
                 case "version" -> version = (int) number(in);
@@ -206,7 +204,7 @@ public final class VolumeInfoFile {
          * @throws CorruptVolumeInfoException if an unknown field is present and a known field is missing
          */
         void checkFieldNames(Path path) throws CorruptVolumeInfoException {
-            Set<String> missing = new TreeSet<>(NAMES);
+            Set<String> missing = new TreeSet<>(KNOWN_FIELDS);
             missing.removeAll(known);
             if (unknown.isEmpty() || missing.isEmpty()) return;
             String names = String.join(", ", unknown);

@@ -23,7 +23,7 @@ public record VolumeName(CollectionName collection, VolumeId id) {
             CollectionName collection =
                     underscore > 0 ? new CollectionName(base.substring(0, underscore)) : CollectionName.DEFAULT;
             return Optional.of(new VolumeName(collection, id));
-        } catch (IllegalArgumentException noVolume) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -58,7 +58,7 @@ public final class VolumeRemoval {
                         && !disk.exists(files.indexBesideData().idx()))) return;
         try {
             disk.open(files.note(), Open.CREATE).close();
-        } catch (DiskFullException full) {
+        } catch (DiskFullException e) {
             // Proceed without the marker, since volumes are often deleted to free a full disk. After a crash, the index
             // file must then be deleted manually.
             return;

@@ -52,7 +52,7 @@ final class BackgroundIndexLoader {
             BackgroundIndexLoader started = new BackgroundIndexLoader(index, observer, maxRows, threads);
             started.thread.start();
             return started;
-        } catch (OutOfMemoryError none) {
+        } catch (OutOfMemoryError e) {
             return null;
         }
     }
@@ -77,7 +77,7 @@ final class BackgroundIndexLoader {
         while (thread.isAlive()) {
             try {
                 thread.join();
-            } catch (InterruptedException later) {
+            } catch (InterruptedException e) {
                 interrupted = true;
             }
         }
@@ -97,8 +97,8 @@ final class BackgroundIndexLoader {
     private void apply(Batch batch) {
         try {
             index.applyAll(batch.keys, batch.entries, 0, batch.count, observer);
-        } catch (RuntimeException | Error failed) {
-            failure = failed;
+        } catch (RuntimeException | Error e) {
+            failure = e;
         }
     }
 
@@ -109,7 +109,7 @@ final class BackgroundIndexLoader {
             while (true) {
                 try {
                     return from.take();
-                } catch (InterruptedException later) {
+                } catch (InterruptedException e) {
                     interrupted = true;
                 }
             }

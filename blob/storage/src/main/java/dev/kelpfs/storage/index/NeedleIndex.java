@@ -63,9 +63,9 @@ public final class NeedleIndex implements AutoCloseable {
         try {
             for (int i = 0; i < directory.length; i++)
                 directory[i] = new IndexSegment(slots, depth, i, (int) (expected >>> depth));
-        } catch (RuntimeException | Error failed) {
+        } catch (RuntimeException | Error e) {
             slots.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -77,7 +77,7 @@ public final class NeedleIndex implements AutoCloseable {
             try {
                 long entry = segmentOf(order).find(slots, order);
                 if (lock.validate(stamp)) return entry;
-            } catch (IndexOutOfBoundsException | NullPointerException halfWritten) {
+            } catch (IndexOutOfBoundsException | NullPointerException e) {
                 // Raced with a writer and saw inconsistent state; fall back to the read lock below.
             }
         }

@@ -45,11 +45,16 @@ public final class RowBatch implements AutoCloseable {
      * @param useBackgroundThread whether to insert rows and call the observer on a background thread; falls back to the
      *     calling thread if no thread can be started
      */
-    public RowBatch(NeedleIndex index, long expectedRows, boolean twoThreads, Observer observer) {
-        this(index, expectedRows, twoThreads, observer, THREADS);
+    public RowBatch(NeedleIndex index, long expectedRows, boolean useBackgroundThread, Observer observer) {
+        this(index, expectedRows, useBackgroundThread, observer, THREADS);
     }
 
-    RowBatch(NeedleIndex index, long expectedRows, boolean twoThreads, Observer observer, ThreadFactory threads) {
+    RowBatch(
+            NeedleIndex index,
+            long expectedRows,
+            boolean useBackgroundThread,
+            Observer observer,
+            ThreadFactory threads) {
         this.index = index;
         this.observer = observer;
         int bits = 0;
@@ -58,7 +63,8 @@ public final class RowBatch implements AutoCloseable {
         keys = new long[ROWS_PER_PART << bits];
         entries = new long[ROWS_PER_PART << bits];
         counts = new int[1 << bits];
-        backgroundLoader = twoThreads ? BackgroundIndexLoader.start(index, observer, ROWS_PER_PART, threads) : null;
+        backgroundLoader =
+                useBackgroundThread ? BackgroundIndexLoader.start(index, observer, ROWS_PER_PART, threads) : null;
     }
 
     /** Buffers a row for later insertion; see {@link NeedleIndex#apply}. */

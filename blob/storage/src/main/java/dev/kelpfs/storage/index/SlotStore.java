@@ -66,9 +66,9 @@ final class SlotStore implements AutoCloseable {
         int at = from;
         try {
             while (at < into.length) into[at++] = allocate();
-        } catch (RuntimeException | Error failed) {
+        } catch (RuntimeException | Error e) {
             for (int i = from; i < at - 1; i++) free(into[i]);
-            throw failed;
+            throw e;
         }
     }
 

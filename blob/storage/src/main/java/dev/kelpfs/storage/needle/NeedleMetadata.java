@@ -45,8 +45,8 @@ public final class NeedleMetadata {
                 Fields copy = (Fields) clone();
                 copy.checksum = plain;
                 return copy;
-            } catch (CloneNotSupportedException impossible) {
-                throw new IllegalStateException(impossible);
+            } catch (CloneNotSupportedException e) {
+                throw new IllegalStateException(e);
             }
         }
     }

@@ -169,7 +169,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
         if (found != null) {
             markSuperseded(found, idx, rows);
             List<Mismatch> contradictions = new ArrayList<>();
-            found.forEach((keyBits, entry) -> contradiction(keyBits, entry, contradictions));
+            found.forEach((keyBits, entry) -> checkContradiction(keyBits, entry, contradictions));
             for (Mismatch each : contradictions) report(each, findings);
         }
         for (Mismatch each : deletions) {
@@ -195,7 +195,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
         });
     }
 
-    private void contradiction(long keyBits, long record, List<Mismatch> contradictions) {
+    private void checkContradiction(long keyBits, long record, List<Mismatch> contradictions) {
         if (record == SUPERSEDED || contradictions.size() > MAX_MISMATCHES) return;
         long now = index.find(keyBits);
         long offset = IndexEntry.offset(record);
@@ -235,7 +235,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
                     @Override
                     public void record(RecordWalk.Found record) throws IOException {
                         readListener.read(record.end(version) - record.offset());
-                        note(record);
+                        addUnindexedRecord(record);
                     }
 
                     @Override
@@ -250,7 +250,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
                 });
     }
 
-    private void note(RecordWalk.Found record) {
+    private void addUnindexedRecord(RecordWalk.Found record) {
         if (found == null) found = new NeedleIndex(record.keyBits());
         long offset = Math.min(record.offset(), LAST_OFFSET);
         long marker = IndexEntry.of(offset, IndexEntry.DELETED_BODY_BYTES);

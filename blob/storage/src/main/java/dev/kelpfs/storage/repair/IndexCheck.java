@@ -94,7 +94,7 @@ public final class IndexCheck {
         try {
             RecordReader.verify(dat, path, version, offset, keyBits, header.bodyBytes());
             return true;
-        } catch (CorruptRecordException corrupt) {
+        } catch (CorruptRecordException e) {
             return false;
         }
     }
@@ -146,7 +146,7 @@ public final class IndexCheck {
     }
 
     private void decide(KeyMismatch each, KeyMismatch.Verdict verdict) {
-        boolean needed = isDecisive(each);
+        boolean needed = isLatestForRowKey(each);
         switch (verdict) {
             case ROW -> {
                 // The content was deleted or overwritten anyway, so nothing is lost.
@@ -155,12 +155,12 @@ public final class IndexCheck {
             }
             case HEADER, EITHER -> {
                 if (needed) index.put(each.rowKey, each.unreadable());
-                if (isLast(each)) index.put(each.headerKey, each.headerEntry);
+                if (isLatestForHeaderKey(each)) index.put(each.headerKey, each.headerEntry);
                 // The record is intact, so rebuilding the index is enough to restore the correct row.
                 if (!each.wasUndecided() && (verdict == KeyMismatch.Verdict.HEADER || !needed)) indexCorrupt = true;
             }
             case NEITHER -> {
-                if (!needed && !isLast(each)) return;
+                if (!needed && !isLatestForHeaderKey(each)) return;
                 markUnreadable(each);
             }
         }
@@ -168,20 +168,20 @@ public final class IndexCheck {
     }
 
     private void markUnreadable(KeyMismatch each) {
-        if (isDecisive(each)) index.put(each.rowKey, each.unreadable());
-        if (each.headerKey != 0 && each.headerKey != each.rowKey && isLast(each))
+        if (isLatestForRowKey(each)) index.put(each.rowKey, each.unreadable());
+        if (each.headerKey != 0 && each.headerKey != each.rowKey && isLatestForHeaderKey(each))
             index.put(each.headerKey, each.unreadable());
     }
 
     /** Returns whether the mismatched row is the latest index row for its key. */
-    private boolean isDecisive(KeyMismatch each) {
+    private boolean isLatestForRowKey(KeyMismatch each) {
         long now = index.find(each.rowKey);
         return IndexEntry.isLive(each.rowEntry) == IndexEntry.isLive(now)
                 && (!IndexEntry.isLive(now) || IndexEntry.offset(now) == each.offset());
     }
 
     /** Returns whether the index has no later record for the header's key. */
-    private boolean isLast(KeyMismatch each) {
+    private boolean isLatestForHeaderKey(KeyMismatch each) {
         return !each.isHeaderSuperseded() && IndexEntry.offset(index.find(each.headerKey)) < each.offset();
     }
 }

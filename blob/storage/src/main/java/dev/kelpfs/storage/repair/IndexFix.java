@@ -138,11 +138,11 @@ public final class IndexFix {
      */
     private static long keepLive(DiskFile idx, NeedleIndex index) throws IOException {
         long[] lastLive = {-1};
-        long all = IndexFile.walk(idx, 0, (number, keyBits, entry) -> {
+        long totalRows = IndexFile.walk(idx, 0, (number, keyBits, entry) -> {
             if (isLive(index, keyBits, entry)) lastLive[0] = number;
         });
         Rows kept = new Rows(idx);
-        IndexFile.walk(idx, 0, all, (number, keyBits, entry) -> {
+        IndexFile.walk(idx, 0, totalRows, (number, keyBits, entry) -> {
             if (number > lastLive[0] || isLive(index, keyBits, entry)) kept.add(keyBits, entry);
         });
         kept.flush();

@@ -98,9 +98,9 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
             out.sync();
             observer.processed(rebuild.datBytes);
             return rebuild.report;
-        } catch (IOException | RuntimeException | Error failed) {
-            deleteAfter(failed, disk, staged);
-            throw failed;
+        } catch (IOException | RuntimeException | Error e) {
+            deleteAfter(e, disk, staged);
+            throw e;
         }
     }
 
@@ -158,7 +158,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
         reportProgress(offset);
         boolean ambiguous = found.kind() == RecordWalk.Kind.DELETION_OR_EMPTY;
         if (ambiguous && !isIndexedBodiless(offset)) {
-            unknown(found);
+            handleAmbiguousRecord(found);
             return;
         }
         if (ambiguous && fromScratch) report.countGuess();
@@ -175,7 +175,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
 
     // A record after the last indexed one was never acknowledged, so ignore it. An earlier record has lost its index
     // row and may be a deletion or an empty file; either way, the key's previous content must not reappear.
-    private void unknown(RecordWalk.Found found) throws IOException {
+    private void handleAmbiguousRecord(RecordWalk.Found found) throws IOException {
         if (found.offset() > lastKnownOffset) return;
         row(found.keyBits(), IndexCheck.unreadable(found.offset(), found.bodyBytes()));
         report.countCorruption("the record for key " + Long.toHexString(found.keyBits()) + " at offset "

@@ -85,16 +85,16 @@ public final class IndexReplay {
     /**
      * Replays the whole file, blocking while too many other loads are running.
      *
-     * @param all the number of rows in the file
+     * @param totalRows the number of rows in the file
      */
-    void run(DiskFile idx, long all) throws IOException {
-        if (all == 0) return;
-        int threads = acquirePermits(LOADERS, all);
-        try (RowBatch batch = new RowBatch(index, all, threads > 1, this::count)) {
-            IndexFile.walk(idx, 0, all, (_, keyBits, entry) -> {
+    void run(DiskFile idx, long totalRows) throws IOException {
+        if (totalRows == 0) return;
+        int threads = acquirePermits(LOADERS, totalRows);
+        try (RowBatch batch = new RowBatch(index, totalRows, threads > 1, this::count)) {
+            IndexFile.walk(idx, 0, totalRows, (_, keyBits, entry) -> {
                 if (track(keyBits, entry)) batch.add(keyBits, entry);
             });
-            rows = all;
+            rows = totalRows;
         } finally {
             LOADERS.release(threads);
         }

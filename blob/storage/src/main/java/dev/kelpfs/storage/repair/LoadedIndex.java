@@ -29,9 +29,9 @@ public record LoadedIndex(DiskFile file, NeedleIndex index, VolumeCounters count
             // Drop a partially written last row. If its record is complete, the row is restored from the data file.
             if (writable && torn != 0) file.truncate(bytes - torn);
             return load(random, file, bytes / IndexRow.BYTES, version, datBytes);
-        } catch (IOException | RuntimeException | Error failed) {
+        } catch (IOException | RuntimeException | Error e) {
             file.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -43,9 +43,9 @@ public record LoadedIndex(DiskFile file, NeedleIndex index, VolumeCounters count
             IndexReplay replay = new IndexReplay(index, counters, version, datBytes);
             replay.run(file, rows);
             return new LoadedIndex(file, index, counters, replay);
-        } catch (IOException | RuntimeException | Error failed) {
+        } catch (IOException | RuntimeException | Error e) {
             index.close();
-            throw failed;
+            throw e;
         }
     }
 

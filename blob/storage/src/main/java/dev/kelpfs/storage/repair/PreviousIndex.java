@@ -116,14 +116,14 @@ final class PreviousIndex {
             case ROW -> {
                 boolean empty = IndexEntry.bodyBytes(each.rowEntry) == 0;
                 // When searching for the next valid record, the scan skips bodiless records, so this one may be intact.
-                boolean whole = each.headerKey == 0 && empty && evidence.isLiveEmpty(each.offset(), each.rowKey);
+                boolean intact = each.headerKey == 0 && empty && evidence.isLiveEmpty(each.offset(), each.rowKey);
                 // An unmarked empty record cannot be verified, and a partially written row looks like the row of an
                 // empty file.
-                boolean unverified = each.headerKey == 0 && empty && !whole;
+                boolean unverified = each.headerKey == 0 && empty && !intact;
                 if (each.headerKey == 0) insert(each.position, report);
                 write(each.position, each.rowKey, unverified ? each.unreadable() : each.headerEntry);
                 // A deletion can be restored from the index row alone.
-                needed &= !each.isDeletion() && !whole;
+                needed &= !each.isDeletion() && !intact;
             }
             case EITHER -> {}
             case NEITHER -> write(each.position, each.headerKey, each.unreadable());

@@ -9,7 +9,7 @@ final class RebuildReport {
     /** Maximum number of messages kept; further findings are only counted. */
     private static final int MAX_MESSAGES = 20;
 
-    private final List<String> texts = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
     private long rows;
     private long guesses;
     private long corruptions;
@@ -25,7 +25,7 @@ final class RebuildReport {
 
     void countCorruption(String problem) {
         corruptions++;
-        if (texts.size() < MAX_MESSAGES) texts.add(problem);
+        if (messages.size() < MAX_MESSAGES) messages.add(problem);
     }
 
     void tornTail(long bytes) {
@@ -49,11 +49,11 @@ final class RebuildReport {
 
     /** Returns human-readable descriptions of the first few corrupt regions. */
     List<String> messages() {
-        return List.copyOf(texts);
+        return List.copyOf(messages);
     }
 
     Optional<String> firstCorruption() {
-        return texts.stream().findFirst();
+        return messages.stream().findFirst();
     }
 
     /**

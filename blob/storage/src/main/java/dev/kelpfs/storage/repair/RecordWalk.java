@@ -151,14 +151,14 @@ final class RecordWalk {
             long nanos = RecordReader.verify(file, path, version, at, keyBits, bodyBytes)
                     .appendEpochNanos();
             return new Found(at, keyBits, bodyBytes, Kind.DATA, nanos);
-        } catch (CorruptRecordException noRecord) {
+        } catch (CorruptRecordException e) {
             return null;
         }
     }
 
     private @Nullable Found empty(long at, long keyBits, boolean inGap) throws IOException {
-        int whole = (int) version.recordBytes(0);
-        if (inGap || headerBuffer.limit() < whole) return null;
+        int paddedBytes = (int) version.recordBytes(0);
+        if (inGap || headerBuffer.limit() < paddedBytes) return null;
         Kind kind = switch (EmptyRecord.of(headerBuffer, version)) {
             case LIVE_EMPTY -> Kind.LIVE_EMPTY;
             case DELETION -> Kind.DELETION;
@@ -167,7 +167,7 @@ final class RecordWalk {
         };
         if (kind == null) return null;
         if (version != RecordVersion.V3) return isBodiless(at, kind) ? new Found(at, keyBits, 0, kind, 0) : null;
-        int padding = headerBuffer.getInt(whole - Integer.BYTES);
+        int padding = headerBuffer.getInt(paddedBytes - Integer.BYTES);
         long nanos = headerBuffer.getLong(NeedleHeader.BYTES + Integer.BYTES);
         if ((padding != 0 && kind != Kind.LIVE_EMPTY) || (ordered && nanos <= lastEpochNanos)) return null;
         return new Found(at, keyBits, 0, kind, nanos);

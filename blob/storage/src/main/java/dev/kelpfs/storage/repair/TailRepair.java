@@ -132,13 +132,13 @@ public final class TailRepair implements RecordWalk.Visitor {
                 copy.write(piece.flip(), at - from);
             }
             copy.sync();
-        } catch (IOException failed) {
+        } catch (IOException e) {
             try {
                 disk.delete(kept);
             } catch (IOException suppressed) {
-                failed.addSuppressed(suppressed);
+                e.addSuppressed(suppressed);
             }
-            throw failed;
+            throw e;
         }
         disk.syncDirectory(files.dataDirectory());
         dat.truncate(from);

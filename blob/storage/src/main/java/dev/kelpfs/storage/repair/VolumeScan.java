@@ -50,10 +50,10 @@ public final class VolumeScan implements AutoCloseable {
             loaded = LoadedIndex.load(
                     disk, random, files, dat.version(), dat.file().size(), false);
             return new VolumeScan(files, dat, loaded, checkIndex(files, dat, loaded));
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             if (loaded != null) loaded.close();
             dat.close();
-            throw failed;
+            throw e;
         }
     }
 

@@ -45,7 +45,7 @@ public final class Scrub {
             };
             return new ScrubPass(files, new ByteRateLimiter(bytesPerSecond, ticker, sleeper, checkpoint), checkpoint)
                     .run(depth);
-        } catch (WorkCancelledException stopped) {
+        } catch (WorkCancelledException e) {
             return cancelled.getAsBoolean() ? new ScrubResult.Cancelled() : new ScrubResult.Unmounted();
         }
     }

@@ -124,10 +124,10 @@ final class ScrubPass {
         try {
             files.verify(keyBits, entry);
             return true;
-        } catch (CorruptRecordException | DeviceErrorException corruption) {
+        } catch (CorruptRecordException | DeviceErrorException e) {
             boolean dead = IndexEntry.bodyBytes(entry) >= 0 && !files.isLive(keyBits, entry);
             if (IndexEntry.isLive(entry) && !dead && corruptKeys.size() < MAX_KEYS) corruptKeys.add(keyBits);
-            problem(corruption.getMessage()
+            problem(e.getMessage()
                     + (dead
                             ? "; harmless, because the file was deleted or overwritten and the next vacuum will drop it"
                             : ""));
@@ -135,7 +135,7 @@ final class ScrubPass {
         }
     }
 
-    private void problem(String what) {
-        if (problems++ < MAX_DETAILS) details.add(what);
+    private void problem(String detail) {
+        if (problems++ < MAX_DETAILS) details.add(detail);
     }
 }

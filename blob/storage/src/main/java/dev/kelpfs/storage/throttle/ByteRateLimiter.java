@@ -49,7 +49,7 @@ public final class ByteRateLimiter {
                 checkpoint.check();
                 sleeper.nanos(Math.min(remaining, MAX_SLEEP_NANOS));
             }
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new WorkCancelledException();
         }

@@ -61,9 +61,9 @@ final class CompactedFiles {
             created.write(rewrite.newSuperblock());
             created.recordStart = created.datEnd();
             return created;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             dat.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -182,16 +182,16 @@ final class CompactedFiles {
             try {
                 idx = disk.open(files.idx(), Open.READ_WRITE);
                 dat = renamed;
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 renamed.close();
-                throw failed;
+                throw e;
             }
             for (DiskFile file : before) file.close();
-        } catch (IOException failed) {
+        } catch (IOException e) {
             LOG.warn(
                     "{}: failed to reopen after vacuum; error messages will show the temporary file name: {}",
                     files.dat(),
-                    failed.getMessage());
+                    e.getMessage());
         }
     }
 

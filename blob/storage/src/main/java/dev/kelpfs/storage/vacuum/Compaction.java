@@ -89,12 +89,12 @@ final class Compaction implements RewriteOwner {
             CompactResult result = copy(current);
             ready = result instanceof CompactResult.Compacted && markReady();
             return ready || !(result instanceof CompactResult.Compacted) ? result : new CompactResult.Cancelled();
-        } catch (WorkCancelledException stopped) {
+        } catch (WorkCancelledException e) {
             return new CompactResult.Cancelled();
-        } catch (UnreadableRecordException unreadable) {
-            return new CompactResult.Unreadable(unreadable.keyBits(), String.valueOf(unreadable.getMessage()));
-        } catch (DiskFullException full) {
-            return new CompactResult.NoSpace(String.valueOf(full.getMessage()));
+        } catch (UnreadableRecordException e) {
+            return new CompactResult.Unreadable(e.keyBits(), String.valueOf(e.getMessage()));
+        } catch (DiskFullException e) {
+            return new CompactResult.NoSpace(String.valueOf(e.getMessage()));
         } finally {
             if (!ready) end(current);
         }
@@ -106,8 +106,8 @@ final class Compaction implements RewriteOwner {
         current.swap.removeLeftovers();
         Ends start = rewrite.ends();
         LiveRecords.Sum live = LiveRecords.sum(rewrite.index(), start.datEnd(), rewrite.version());
-        Optional<String> tooSmall = checkFreeSpace(rewrite, live);
-        if (tooSmall.isPresent()) return new CompactResult.NoSpace(tooSmall.get());
+        Optional<String> spaceError = checkFreeSpace(rewrite, live);
+        if (spaceError.isPresent()) return new CompactResult.NoSpace(spaceError.get());
         CompactedFiles newFiles = CompactedFiles.create(rewrite, live.bytes(), options.preallocateBytes());
         current.newFiles = newFiles;
         RecordSource source = new RecordSource(rewrite.dat(), rewrite.files().dat(), rewrite.version(), start.datEnd());
@@ -177,15 +177,15 @@ final class Compaction implements RewriteOwner {
             boolean retry = result instanceof CommitResult.Outpaced || result instanceof CommitResult.Rejected;
             kept = retry && markReady();
             return result;
-        } catch (WorkCancelledException stopped) {
+        } catch (WorkCancelledException e) {
             return new CommitResult.Rejected(current.rewrite.volume() + " is being unmounted");
-        } catch (UnreadableRecordException unreadable) {
-            return new CommitResult.Unreadable(unreadable.keyBits(), String.valueOf(unreadable.getMessage()));
-        } catch (DiskFullException full) {
-            return new CommitResult.NoSpace(String.valueOf(full.getMessage()));
-        } catch (IncompleteSwapException incomplete) {
+        } catch (UnreadableRecordException e) {
+            return new CommitResult.Unreadable(e.keyBits(), String.valueOf(e.getMessage()));
+        } catch (DiskFullException e) {
+            return new CommitResult.NoSpace(String.valueOf(e.getMessage()));
+        } catch (IncompleteSwapException e) {
             current.keepFiles = true;
-            throw incomplete;
+            throw e;
         } finally {
             if (!kept) end(current);
         }
@@ -247,7 +247,7 @@ final class Compaction implements RewriteOwner {
                 now.datEnd(),
                 newFiles.ends().datEnd());
         return Optional.of(new CommitResult.Committed(
-                wasReadOnly, newFiles.ends().datEnd(), volume.numbers().revision()));
+                wasReadOnly, newFiles.ends().datEnd(), volume.stats().revision()));
     }
 
     /**
@@ -286,11 +286,11 @@ final class Compaction implements RewriteOwner {
     }
 
     /** Ends the compaction without deleting its files, if it is awaiting its commit. */
-    boolean leave() {
+    boolean abandon() {
         return endIfReady(true);
     }
 
-    private boolean endIfReady(boolean leavingFiles) {
+    private boolean endIfReady(boolean keepFiles) {
         Work current;
         synchronized (this) {
             if (phase != Phase.READY) return false;
@@ -298,7 +298,7 @@ final class Compaction implements RewriteOwner {
             current = work;
         }
         if (current == null) throw new IllegalStateException("compaction is ready but has no files");
-        current.keepFiles |= leavingFiles;
+        current.keepFiles |= keepFiles;
         end(current);
         return true;
     }
@@ -316,7 +316,7 @@ final class Compaction implements RewriteOwner {
             while (phase != Phase.ENDED) {
                 try {
                     wait();
-                } catch (InterruptedException later) {
+                } catch (InterruptedException e) {
                     interrupted = true;
                 }
             }
@@ -335,11 +335,11 @@ final class Compaction implements RewriteOwner {
         try {
             if (current.newFiles != null) current.newFiles.close();
             if (!current.keepFiles) current.swap.removeNewFiles();
-        } catch (IOException failed) {
+        } catch (IOException e) {
             LOG.warn(
                     "{}: failed to delete vacuum files; they will be removed by the next vacuum or restart: {}",
                     current.rewrite.volume(),
-                    failed.getMessage());
+                    e.getMessage());
         } finally {
             current.rewrite.close();
             synchronized (this) {

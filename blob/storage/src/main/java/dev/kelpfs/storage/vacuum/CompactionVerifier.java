@@ -46,11 +46,11 @@ final class CompactionVerifier {
         try {
             IndexFile.walk(
                     copy.idx(), 0, copy.ends().idxEnd() / IndexRow.BYTES, (_, keyBits, entry) -> row(keyBits, entry));
-        } catch (CorruptRecordException corruption) {
+        } catch (CorruptRecordException e) {
             throw new IOException(
-                    "vacuum of " + rewrite.volume() + " failed read-back verification (" + corruption.getMessage()
+                    "vacuum of " + rewrite.volume() + " failed read-back verification (" + e.getMessage()
                             + "); the old files remain in use, check the disk",
-                    corruption);
+                    e);
         }
         long missing = LiveRecords.missing(rewrite.index(), copy.index(), datEnd, rewrite.version());
         if (missing > skipped) {

@@ -71,17 +71,17 @@ final class FileSwap {
             disk.open(files.compactionCommit(), Open.CREATE).close();
             disk.syncDirectory(files.dataDirectory());
             disk.rename(files.compactedDat(), files.dat());
-        } catch (IOException failed) {
-            removeMarker(failed);
-            throw failed;
+        } catch (IOException e) {
+            removeMarker(e);
+            throw e;
         }
         // Point of no return: the volume continues with the already open new files, even if a rename fails.
         IOException failure = null;
         try {
             disk.syncDirectory(files.dataDirectory());
             disk.rename(files.compactedIdx(), files.idx());
-        } catch (IOException failed) {
-            failure = failed;
+        } catch (IOException e) {
+            failure = e;
         }
         if (failure == null) newFiles.reopenAsVolume();
         newFiles.handOver();
@@ -93,9 +93,9 @@ final class FileSwap {
         try {
             disk.delete(files.compactionCommit());
             disk.syncDirectory(files.dataDirectory());
-        } catch (IOException failed) {
-            failed.addSuppressed(cause);
-            throw incompleteSwap("may or may not be replaced on the next start", failed);
+        } catch (IOException e) {
+            e.addSuppressed(cause);
+            throw incompleteSwap("may or may not be replaced on the next start", e);
         }
     }
 
@@ -113,11 +113,11 @@ final class FileSwap {
             for (Path cache : files.indexCaches()) disk.deleteTree(cache);
             disk.delete(files.compactionCommit());
             disk.syncDirectory(files.dataDirectory());
-        } catch (IOException failed) {
+        } catch (IOException e) {
             LOG.warn(
                     "{}: post-vacuum cleanup failed and will be retried on the next start: {}",
                     files.dat(),
-                    failed.getMessage());
+                    e.getMessage());
         }
     }
 }

@@ -121,18 +121,17 @@ final class LiveRecordCopy {
 
     private void copy(long keyBits, long entry, ByteRateLimiter rate, CompactObserver observer) throws IOException {
         try {
-            boolean wasCopied =
-                    rewrite.guarded(() -> copier.copy(keyBits, entry, record -> !expiry.isExpired(record)));
+            boolean wasCopied = rewrite.guarded(() -> copier.copy(keyBits, entry, record -> !expiry.isExpired(record)));
             if (wasCopied) {
                 copied++;
             } else {
                 expired++;
                 removed.add(keyBits);
             }
-        } catch (UnreadableRecordException unreadable) {
-            if (!dropUnreadable) throw unreadable;
-            LOG.warn("{}: dropped key {}: {}", rewrite.volume(), Long.toHexString(keyBits), unreadable.getMessage());
-            observer.dropped(keyBits, String.valueOf(unreadable.getMessage()));
+        } catch (UnreadableRecordException e) {
+            if (!dropUnreadable) throw e;
+            LOG.warn("{}: dropped key {}: {}", rewrite.volume(), Long.toHexString(keyBits), e.getMessage());
+            observer.dropped(keyBits, String.valueOf(e.getMessage()));
             droppedKeys.add(keyBits);
         }
         long bytes = rewrite.version().recordBytes(IndexEntry.bodyBytes(entry));

@@ -52,14 +52,14 @@ final class RecordCopier {
         try {
             try {
                 return copy(keyBits, offset, bodyBytes, filter);
-            } catch (CorruptRecordException corruption) {
+            } catch (CorruptRecordException e) {
                 int bodyBytesInRecord =
                         RecordReader.bodyBytes(source.file(), source.path(), source.version(), offset, bodyBytes);
-                if (bodyBytesInRecord == bodyBytes) throw corruption;
+                if (bodyBytesInRecord == bodyBytes) throw e;
                 return copy(keyBits, offset, bodyBytesInRecord, filter);
             }
-        } catch (CorruptRecordException corruption) {
-            throw new UnreadableRecordException(keyBits, corruption);
+        } catch (CorruptRecordException e) {
+            throw new UnreadableRecordException(keyBits, e);
         }
     }
 
@@ -103,9 +103,9 @@ final class RecordCopier {
             }
             target.write(encoder.encodeTail(bodyBytes, plain, record.appendEpochNanos()));
             return true;
-        } catch (CorruptRecordException corruption) {
+        } catch (CorruptRecordException e) {
             target.dropRecord();
-            throw corruption;
+            throw e;
         }
     }
 
@@ -140,7 +140,7 @@ final class RecordCopier {
             cookie = marker.cookie();
             checksum = marker.checksum();
             nanos = marker.appendEpochNanos();
-        } catch (CorruptRecordException none) {
+        } catch (CorruptRecordException e) {
             // Use the defaults. Volumes in a remote tier have no delete markers, and an index row cannot address a
             // marker beyond 32 GiB.
         }

@@ -32,7 +32,7 @@ final class RemovedKeys {
                 rewrite.disk(),
                 rewrite.files(),
                 rewrite.dat(),
-                rewrite.volume().numbers().revision());
+                rewrite.volume().stats().revision());
         RemovedKeys removed = new RemovedKeys(rewrite);
         earlier.ifPresentOrElse(
                 known -> known.forEach(keyBits -> {
@@ -68,12 +68,12 @@ final class RemovedKeys {
                         rewrite.disk(),
                         rewrite.files(),
                         all.get(),
-                        rewrite.volume().numbers().revision(),
+                        rewrite.volume().stats().revision(),
                         datBytes,
                         startEpochNanos);
             }
-        } catch (IOException failed) {
-            LOG.warn("{}: failed to save tombstones: {}", rewrite.volume(), failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("{}: failed to save tombstones: {}", rewrite.volume(), e.getMessage());
         }
     }
 }

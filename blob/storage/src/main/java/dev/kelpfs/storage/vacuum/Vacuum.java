@@ -27,7 +27,7 @@ public final class Vacuum {
             new CommitResult.NothingCompacted("compact swap aborted: missing .cpd/.cpx; compact the volume first");
 
     private static final int MAX_CLAIM_ATTEMPTS = 3;
-    private static final Set<ReadOnlyCause> BROKEN = EnumSet.of(
+    private static final Set<ReadOnlyCause> FAILURE_CAUSES = EnumSet.of(
             ReadOnlyCause.CORRUPT,
             ReadOnlyCause.UNWRITABLE,
             ReadOnlyCause.SYNC_FAILED,
@@ -35,7 +35,7 @@ public final class Vacuum {
             ReadOnlyCause.DEVICE_ERRORS,
             ReadOnlyCause.STUCK_TAIL,
             ReadOnlyCause.HALF_VACUUMED);
-    private static final Set<ReadOnlyCause> BROKEN_EXCEPT_CORRUPT = broken(ReadOnlyCause.CORRUPT);
+    private static final Set<ReadOnlyCause> FAILURE_CAUSES_EXCEPT_CORRUPT = broken(ReadOnlyCause.CORRUPT);
     private static final Set<ReadOnlyCause> MARKED = EnumSet.of(ReadOnlyCause.MARKED, ReadOnlyCause.MARKED_CAN_DELETE);
 
     private final Ticker ticker;
@@ -53,7 +53,7 @@ public final class Vacuum {
 
     /** Returns the fraction of bytes that a vacuum would reclaim, from 0 to 1. */
     public double garbageRatio(Volume volume) {
-        return volume.numbers().garbageRatio();
+        return volume.stats().garbageRatio();
     }
 
     /**
@@ -91,11 +91,11 @@ public final class Vacuum {
 
     /** Returns the failure that prevents modifying the volume's files, if any. */
     static Optional<String> failureReason(Volume volume, CompactOptions options) {
-        return readOnlyReason(volume, options.dropUnreadable() ? BROKEN_EXCEPT_CORRUPT : BROKEN);
+        return readOnlyReason(volume, options.dropUnreadable() ? FAILURE_CAUSES_EXCEPT_CORRUPT : FAILURE_CAUSES);
     }
 
     private static Set<ReadOnlyCause> broken(ReadOnlyCause except) {
-        Set<ReadOnlyCause> causes = EnumSet.copyOf(BROKEN);
+        Set<ReadOnlyCause> causes = EnumSet.copyOf(FAILURE_CAUSES);
         causes.remove(except);
         return causes;
     }
@@ -129,8 +129,8 @@ public final class Vacuum {
      *
      * @return false if there are no compacted files awaiting a commit
      */
-    public boolean leave(Volume volume) {
-        return volume.rewriter().orElse(null) instanceof Compaction compaction && compaction.leave();
+    public boolean abandon(Volume volume) {
+        return volume.rewriter().orElse(null) instanceof Compaction compaction && compaction.abandon();
     }
 
     /** Deletes uncommitted vacuum files. A running compaction continues unless its observer has cancelled it. */

@@ -69,10 +69,10 @@ final class AppendLog {
             row.clear();
             IndexRow.encode(row, keyBits, entry);
             generation.idx.write(row.flip(), idxStart);
-        } catch (IOException | RuntimeException | Error failed) {
-            truncate(generation.idx, idxStart, failed);
-            truncate(generation.dat, datStart, failed);
-            throw failed;
+        } catch (IOException | RuntimeException | Error e) {
+            truncate(generation.idx, idxStart, e);
+            truncate(generation.dat, datStart, e);
+            throw e;
         }
         datEnd = datStart + recordBytes;
         idxEnd = idxStart + IndexRow.BYTES;
@@ -82,8 +82,8 @@ final class AppendLog {
     private void truncate(DiskFile file, long end, Throwable cause) throws UntruncatableTailException {
         try {
             if (file.size() > end) file.truncate(end);
-        } catch (IOException failed) {
-            cause.addSuppressed(failed);
+        } catch (IOException e) {
+            cause.addSuppressed(e);
             throw new UntruncatableTailException(
                     "append to " + generation.datPath + " failed and the file could not be truncated back to " + end
                             + "; restart the server on a healthy disk to repair the volume",

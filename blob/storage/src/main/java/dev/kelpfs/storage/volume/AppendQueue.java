@@ -22,9 +22,9 @@ final class AppendQueue {
         void run() {
             try {
                 result.complete(work.run());
-            } catch (Throwable failed) {
+            } catch (Throwable e) {
                 // Includes OutOfMemoryError: the waiting caller must see the failure, and later tasks must still run.
-                result.completeExceptionally(failed);
+                result.completeExceptionally(e);
             }
         }
     }
@@ -59,11 +59,11 @@ final class AppendQueue {
         if (first) schedule();
         try {
             return Optional.of(task.result.join());
-        } catch (CompletionException failed) {
-            if (failed.getCause() instanceof IOException cause) throw cause;
-            if (failed.getCause() instanceof RuntimeException cause) throw cause;
-            if (failed.getCause() instanceof Error cause) throw cause;
-            throw failed;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof IOException cause) throw cause;
+            if (e.getCause() instanceof RuntimeException cause) throw cause;
+            if (e.getCause() instanceof Error cause) throw cause;
+            throw e;
         }
     }
 
@@ -99,7 +99,7 @@ final class AppendQueue {
     private void schedule() {
         try {
             diskThreads.execute(this::drain);
-        } catch (RejectedExecutionException full) {
+        } catch (RejectedExecutionException e) {
             drain();
         }
     }

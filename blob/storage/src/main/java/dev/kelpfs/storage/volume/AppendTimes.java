@@ -79,10 +79,10 @@ final class AppendTimes {
      * Returns the smallest record offset among the rows starting at {@code first}, or {@code defaultOffset} if they
      * have no records.
      */
-    long startOf(long first, long none) throws IOException {
+    long startOf(long first, long defaultOffset) throws IOException {
         Order known = generation.order();
         if (first < rows && known == Order.FULLY_ORDERED) return IndexEntry.offset(entry(first));
-        long[] start = {none};
+        long[] start = {defaultOffset};
         IndexFile.walk(generation.idx, first, rows, (_, _, entry) -> {
             if (IndexEntry.offset(entry) != 0) start[0] = Math.min(start[0], IndexEntry.offset(entry));
         });

@@ -113,10 +113,10 @@ public final class AppendedRecords implements AutoCloseable {
             throw new IllegalArgumentException(
                     "range " + offset + " to " + (offset + target.remaining()) + " is outside " + from + " to " + end);
         }
-        int got = volume.guarded(() -> generation.dat.read(target, offset));
-        if (got <= 0)
+        int bytesRead = volume.guarded(() -> generation.dat.read(target, offset));
+        if (bytesRead <= 0)
             throw new CorruptRecordException(generation.datPath, offset, "unexpected end of file before offset " + end);
-        return got;
+        return bytesRead;
     }
 
     /** Releases the files. */

@@ -64,7 +64,7 @@ public final class DataHashScan {
      *
      * @param groupFilter selects the groups; see {@link VolumeDigest#group}
      */
-    public static void visit(Volume volume, IntPredicate isWanted, ByteRateLimiter rate, Visitor visitor)
+    public static void visit(Volume volume, IntPredicate groupFilter, ByteRateLimiter rate, Visitor visitor)
             throws IOException {
         FileGeneration generation = volume.acquire();
         if (generation == null) return;
@@ -72,7 +72,7 @@ public final class DataHashScan {
             PriorRecord record = new PriorRecord(generation);
             long rows = generation.idx.size() / IndexRow.BYTES;
             RowsByOffset.walk(generation.idx, rows, (_, keyBits, entry) -> {
-                if (!isWanted.test(VolumeDigest.group(keyBits)) || !isLive(generation, keyBits, entry)) return;
+                if (!groupFilter.test(VolumeDigest.group(keyBits)) || !isLive(generation, keyBits, entry)) return;
                 rate.acquire(bytes(entry));
                 record.load(generation, keyBits, entry, true);
                 visitor.visit(keyBits, entry, IndexEntry.bodyBytes(entry) == 0 ? 0 : record.checksum());

@@ -106,7 +106,7 @@ final class FileGeneration implements RecordFile {
         if (!decrement()) return;
         try {
             diskThreads.execute(this::close);
-        } catch (RejectedExecutionException busy) {
+        } catch (RejectedExecutionException e) {
             close();
         }
     }
@@ -130,8 +130,8 @@ final class FileGeneration implements RecordFile {
         for (DiskFile file : new DiskFile[] {dat, idx}) {
             try {
                 file.close();
-            } catch (IOException failed) {
-                LOG.warn("failed to close {}: {}", datPath, failed.getMessage());
+            } catch (IOException e) {
+                LOG.warn("failed to close {}: {}", datPath, e.getMessage());
             }
         }
     }

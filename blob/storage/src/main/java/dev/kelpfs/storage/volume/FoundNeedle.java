@@ -76,12 +76,12 @@ public final class FoundNeedle implements AutoCloseable {
         int limit = target.limit();
         target.limit((int) recordBytes());
         try {
-            int got = file.data().readNow(target, offset + target.position());
-            if (got == DiskFile.WOULD_BLOCK) return false;
+            int bytesRead = file.data().readNow(target, offset + target.position());
+            if (bytesRead == DiskFile.WOULD_BLOCK) return false;
             return isComplete(target);
-        } catch (DeviceErrorException failed) {
+        } catch (DeviceErrorException e) {
             device.deviceFailed();
-            throw failed;
+            throw e;
         } finally {
             target.limit(limit);
         }
@@ -101,9 +101,9 @@ public final class FoundNeedle implements AutoCloseable {
                 if (file.data().read(target, offset + target.position()) < 0) break;
             }
             device.deviceWorked();
-        } catch (DeviceErrorException failed) {
+        } catch (DeviceErrorException e) {
             device.deviceFailed();
-            throw failed;
+            throw e;
         } finally {
             target.limit(limit);
         }
@@ -171,9 +171,9 @@ public final class FoundNeedle implements AutoCloseable {
     private NeedleMetadata checked(Check check) throws IOException {
         try {
             return check.of(file.data(), file.path(), file.version(), offset, keyBits, bodyBytes);
-        } catch (CorruptRecordException corrupt) {
+        } catch (CorruptRecordException e) {
             int recorded = RecordReader.bodyBytes(file.data(), file.path(), file.version(), offset, bodyBytes);
-            if (recorded == bodyBytes) throw corrupt;
+            if (recorded == bodyBytes) throw e;
             NeedleMetadata metadata = check.of(file.data(), file.path(), file.version(), offset, keyBits, recorded);
             bodyBytes = recorded;
             return metadata;
@@ -190,9 +190,10 @@ public final class FoundNeedle implements AutoCloseable {
     public int readData(ByteBuffer target, long dataOffset) throws IOException {
         if (dataOffset + target.remaining() > bodyBytes)
             throw new IllegalArgumentException("read at offset " + dataOffset + " extends past the data");
-        int got = device.guarded(() -> file.data().read(target, dataAt() + dataOffset));
-        if (got <= 0) throw new CorruptRecordException(file.path(), offset, "unexpected end of file inside the data");
-        return got;
+        int bytesRead = device.guarded(() -> file.data().read(target, dataAt() + dataOffset));
+        if (bytesRead <= 0)
+            throw new CorruptRecordException(file.path(), offset, "unexpected end of file inside the data");
+        return bytesRead;
     }
 
     /** Returns whether this file may support {@link #sendData}. */

@@ -97,7 +97,7 @@ final class GroupSync {
     private void start() {
         try {
             diskThreads.execute(this::run);
-        } catch (RejectedExecutionException noThread) {
+        } catch (RejectedExecutionException e) {
             // The disk's pool is saturated, so sync on the calling thread.
             lock.unlock();
             try {
@@ -114,10 +114,10 @@ final class GroupSync {
             long start = ticker.nanos();
             try {
                 dat.sync();
-            } catch (IOException broken) {
-                failed = broken;
-            } catch (RuntimeException | Error unexpected) {
-                failed = new IOException("sync aborted by " + unexpected, unexpected);
+            } catch (IOException e) {
+                failed = e;
+            } catch (RuntimeException | Error e) {
+                failed = new IOException("sync aborted by " + e, e);
             }
             end(ticker.since(start).toNanos(), failed);
         }
@@ -143,7 +143,7 @@ final class GroupSync {
     private long awaitAppend(long nanos) {
         try {
             return enoughWaiting.awaitNanos(nanos);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 0;
         }

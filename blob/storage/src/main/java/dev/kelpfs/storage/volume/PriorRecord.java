@@ -127,7 +127,7 @@ final class PriorRecord {
             RecordReader.readFully(generation.dat, generation.datPath, target, from, offset);
             return true;
         }
-        int got = generation.dat.readNow(target, from);
-        return got != DiskFile.WOULD_BLOCK && !target.hasRemaining();
+        int bytesRead = generation.dat.readNow(target, from);
+        return bytesRead != DiskFile.WOULD_BLOCK && !target.hasRemaining();
     }
 }

@@ -130,7 +130,7 @@ public final class Volume {
      * Returns the volume's current statistics. Each value is exact, but they may be briefly inconsistent with each
      * other.
      */
-    public VolumeStats numbers() {
+    public VolumeStats stats() {
         FileGeneration generation = current;
         VolumeWriter now = writer;
         VolumeCounters counters = now.counters();
@@ -312,8 +312,8 @@ public final class Volume {
     DeleteResult delete(DiskWork<DeleteResult> work, Durability durability) throws IOException {
         DeleteResult result = queue.call(() -> deleteLocked(work)).orElse(DeleteResult.Busy.INSTANCE);
         // Sync even if the needle was already deleted, because that deletion may not be durable yet.
-        boolean gone = result instanceof DeleteResult.Deleted || result instanceof DeleteResult.NotFound;
-        if ((durability == Durability.POWER_LOSS || alwaysSyncs()) && gone) sync();
+        boolean absent = result instanceof DeleteResult.Deleted || result instanceof DeleteResult.NotFound;
+        if ((durability == Durability.POWER_LOSS || alwaysSyncs()) && absent) sync();
         return result;
     }
 
@@ -334,9 +334,9 @@ public final class Volume {
         if (generation == null) throw new IOException("volume " + id() + " was unmounted before its data was synced");
         try {
             groupSync.await();
-        } catch (IOException failed) {
-            disableWrites(ReadOnlyCause.SYNC_FAILED, "failed to sync " + files.dat() + ": " + failed.getMessage());
-            throw failed;
+        } catch (IOException e) {
+            disableWrites(ReadOnlyCause.SYNC_FAILED, "failed to sync " + files.dat() + ": " + e.getMessage());
+            throw e;
         } finally {
             generation.release();
         }
@@ -440,7 +440,7 @@ public final class Volume {
         writeLock.lock();
         try {
             FileGeneration generation = current;
-            if (generation == null || !condition.test(numbers())) return null;
+            if (generation == null || !condition.test(stats())) return null;
             current = null;
             return generation;
         } finally {
@@ -503,13 +503,13 @@ public final class Volume {
         long end = writer.log().datEnd();
         try {
             return guarded(work);
-        } catch (RuntimeException | Error unexpected) {
+        } catch (RuntimeException | Error e) {
             if (writer.log().datEnd() != end) {
                 disableWrites(
                         ReadOnlyCause.CHANGE_ABORTED,
-                        "a write was aborted by " + unexpected + "; restart the server to reload the volume");
+                        "a write was aborted by " + e + "; restart the server to reload the volume");
             }
-            throw unexpected;
+            throw e;
         }
     }
 

@@ -53,12 +53,12 @@ final class VolumeHealth implements DeviceWatch {
             T result = work.run();
             deviceWorked();
             return result;
-        } catch (UntruncatableTailException stuck) {
-            disableWrites(ReadOnlyCause.STUCK_TAIL, String.valueOf(stuck.getMessage()));
-            throw stuck;
-        } catch (DeviceErrorException failed) {
+        } catch (UntruncatableTailException e) {
+            disableWrites(ReadOnlyCause.STUCK_TAIL, String.valueOf(e.getMessage()));
+            throw e;
+        } catch (DeviceErrorException e) {
             deviceFailed();
-            throw failed;
+            throw e;
         }
     }
 

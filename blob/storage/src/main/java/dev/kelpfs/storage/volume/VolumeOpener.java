@@ -10,7 +10,7 @@ import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.storage.files.CompactionLeftovers;
 import dev.kelpfs.storage.files.CorruptVolumeInfoException;
 import dev.kelpfs.storage.files.RecordReader;
-import dev.kelpfs.storage.files.RecordVersionChoice;
+import dev.kelpfs.storage.files.RecordVersionDetector;
 import dev.kelpfs.storage.files.Superblock;
 import dev.kelpfs.storage.files.UnsupportedFormats;
 import dev.kelpfs.storage.files.VolumeFiles;
@@ -106,8 +106,8 @@ public final class VolumeOpener {
         try {
             UnsupportedFormats.checkLeftovers(disk, files.located(disk));
             return Optional.empty();
-        } catch (VolumeRejectedException data) {
-            return Optional.of(String.valueOf(data.getMessage()));
+        } catch (VolumeRejectedException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -167,19 +167,19 @@ public final class VolumeOpener {
         DiskFile dat = openDat();
         try {
             return open(dat, info);
-        } catch (IOException | RuntimeException | Error failed) {
+        } catch (IOException | RuntimeException | Error e) {
             dat.close();
-            throw failed;
+            throw e;
         }
     }
 
     private VolumeInfo readInfo() throws IOException {
         try {
             return VolumeInfoFile.read(disk, files.vif()).orElse(VolumeInfo.NONE);
-        } catch (CorruptVolumeInfoException corrupt) {
+        } catch (CorruptVolumeInfoException e) {
             // The corrupt info file may have marked the volume read-only, so keep the volume read-only until an
             // operator has checked it.
-            markCorrupt(String.valueOf(corrupt.getMessage()));
+            markCorrupt(String.valueOf(e.getMessage()));
             return VolumeInfo.NONE;
         }
     }
@@ -196,7 +196,7 @@ public final class VolumeOpener {
         if (disk.isWritable(files.dat())) {
             try {
                 return disk.open(files.dat(), Open.READ_WRITE);
-            } catch (AccessDeniedException notWritable) {
+            } catch (AccessDeniedException e) {
                 LOG.debug("cannot open {} for writing", files.dat());
             }
         }
@@ -224,9 +224,9 @@ public final class VolumeOpener {
                     superblock.revision(),
                     context.diskThreads());
             return load(generation, datBytes, loaded, firstRecordAt, superblock.ttl(), placement, info, writable);
-        } catch (IOException | RuntimeException | Error failed) {
+        } catch (IOException | RuntimeException | Error e) {
             loaded.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -249,9 +249,9 @@ public final class VolumeOpener {
                                 markCorrupt(files.dat() + " and " + files.idx() + " are inconsistent: " + problem));
                 return loaded;
             }
-        } catch (IOException | RuntimeException | Error failed) {
+        } catch (IOException | RuntimeException | Error e) {
             loaded.close();
-            throw failed;
+            throw e;
         }
         loaded.close();
         rebuildIndex(dat, version, firstRecordAt, empty ? "empty" : "corrupt");
@@ -273,15 +273,15 @@ public final class VolumeOpener {
                 + files.dat() + " has version " + bySuperblock.number() + "; fix the incorrect file");
         Optional<RecordVersion> byInfo = RecordVersion.of(info.version());
         if (byInfo.isEmpty()) return bySuperblock;
-        return new RecordVersionChoice(dat, files.dat()).between(byInfo.get(), bySuperblock, superblock);
+        return new RecordVersionDetector(dat, files.dat()).choose(byInfo.get(), bySuperblock, superblock);
     }
 
     private ReplicaPlacement placement(Superblock superblock, VolumeInfo info) {
         if (info.replication().isEmpty()) return superblock.placement();
         try {
             return ReplicaPlacement.parse(info.replication());
-        } catch (IllegalArgumentException unknown) {
-            markCorrupt(files.vif() + ": " + unknown.getMessage());
+        } catch (IllegalArgumentException e) {
+            markCorrupt(files.vif() + ": " + e.getMessage());
             return superblock.placement();
         }
     }
@@ -307,7 +307,7 @@ public final class VolumeOpener {
         try {
             Optional<String> corruption = IndexRebuild.run(disk, files, dat, version, firstRecordAt);
             corruption.ifPresent(problem -> markCorrupt(files.dat() + ": " + problem));
-        } catch (DiskFullException full) {
+        } catch (DiskFullException e) {
             throw new VolumeRejectedException(
                     files.idx() + " is " + reason + " and there is not enough disk space to rebuild it;"
                             + " free up space, then restart the server or mount the volume");
@@ -368,7 +368,7 @@ public final class VolumeOpener {
         if (!isKnown) return modified;
         try {
             return Math.min(modified, AppendTimes.timeAt(generation, replay.lastFileEntry()) / EpochNanos.PER_SECOND);
-        } catch (IOException corrupt) {
+        } catch (IOException e) {
             return modified;
         }
     }
@@ -376,8 +376,8 @@ public final class VolumeOpener {
     private void writeMissingInfo(VolumeInfo info) {
         try {
             VolumeInfoFile.write(disk, files.vif(), info);
-        } catch (IOException failed) {
-            LOG.warn("failed to recreate missing {}: {}", files.vif(), failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("failed to recreate missing {}: {}", files.vif(), e.getMessage());
         }
     }
 
@@ -387,10 +387,10 @@ public final class VolumeOpener {
         try {
             return new TailRepair(disk, files, generation.dat, generation.idx, generation.version, replay)
                     .run(from, datBytes, lastEpochNanos);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             // Serve the readable part anyway, because torn tails are common on a full disk.
-            markCorrupt(files.dat() + ": failed to repair the torn tail after offset " + from + " ("
-                    + failed.getMessage() + "); free up space or check the disk, then restart the server");
+            markCorrupt(files.dat() + ": failed to repair the torn tail after offset " + from + " (" + e.getMessage()
+                    + "); free up space or check the disk, then restart the server");
             return roundUp(generation.dat.size());
         }
     }
@@ -408,9 +408,9 @@ public final class VolumeOpener {
             return RecordReader.verify(
                             generation.dat, files.dat(), generation.version, offset, replay.lastKey(), bodyBytes)
                     .appendEpochNanos();
-        } catch (CorruptRecordException corruption) {
+        } catch (CorruptRecordException e) {
             markCorrupt("the last indexed record (key " + Long.toHexString(replay.lastKey()) + ") is corrupt: "
-                    + corruption.getMessage());
+                    + e.getMessage());
             return 0;
         }
     }

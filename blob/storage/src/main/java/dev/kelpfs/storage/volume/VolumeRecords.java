@@ -151,7 +151,7 @@ public final class VolumeRecords {
                     .metadata()
                     .key()
                     .equals(key);
-        } catch (CorruptRecordException corrupt) {
+        } catch (CorruptRecordException e) {
             return true;
         }
     }
@@ -163,7 +163,7 @@ public final class VolumeRecords {
      */
     public long lastAppendEpochNanos() throws IOException {
         FileGeneration generation = volume.version() == RecordVersion.V3 ? volume.acquire() : null;
-        if (generation == null) return EpochNanos.of(volume.numbers().modifiedEpochSeconds(), 0);
+        if (generation == null) return EpochNanos.of(volume.stats().modifiedEpochSeconds(), 0);
         try {
             return volume.guarded(() -> new AppendTimes(generation, volume.log().idxEnd() / IndexRow.BYTES).last());
         } finally {

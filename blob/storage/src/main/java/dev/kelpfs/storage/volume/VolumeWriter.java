@@ -157,7 +157,7 @@ final class VolumeWriter {
                         bodyBytes);
             }
             return prior.load(generation, keyBits, entry, true);
-        } catch (CorruptRecordException corrupt) {
+        } catch (CorruptRecordException e) {
             return false;
         }
     }
@@ -175,8 +175,8 @@ final class VolumeWriter {
         long entry = IndexEntry.of(offset, bodyBytes);
         try {
             log.append(record, generation.version.recordBytes(bodyBytes), keyBits, entry, nanos);
-        } catch (DiskFullException full) {
-            return new AppendResult.DiskFull(String.valueOf(full.getMessage()));
+        } catch (DiskFullException e) {
+            return new AppendResult.DiskFull(String.valueOf(e.getMessage()));
         }
         long before = generation.index.put(keyBits, entry);
         counters.put(keyBits, bodyBytes, before);
@@ -206,8 +206,8 @@ final class VolumeWriter {
         long row = IndexEntry.of(markerOffset, IndexEntry.DELETED_BODY_BYTES);
         try {
             log.append(new ByteBuffer[] {marker}, generation.version.recordBytes(0), keyBits, row, nanos);
-        } catch (DiskFullException full) {
-            return new DeleteResult.DiskFull(String.valueOf(full.getMessage()));
+        } catch (DiskFullException e) {
+            return new DeleteResult.DiskFull(String.valueOf(e.getMessage()));
         }
         generation.index.put(keyBits, IndexEntry.deleted(before));
         counters.delete(keyBits, before);

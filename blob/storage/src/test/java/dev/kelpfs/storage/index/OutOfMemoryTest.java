@@ -64,7 +64,7 @@ class OutOfMemoryTest {
         try {
             index.put(key, entry);
             return true;
-        } catch (SimulatedOutOfMemoryError none) {
+        } catch (SimulatedOutOfMemoryError e) {
             return false;
         }
     }

@@ -216,8 +216,8 @@ class GoldenRecordTest {
                                     + metadata.mime().length()
                                     + metadata.pairs().remaining())
                             .isLessThan(0x26);
-                } catch (CorruptRecordException detected) {
-                    assertThat(detected.offset()).isEqualTo(8);
+                } catch (CorruptRecordException e) {
+                    assertThat(e.offset()).isEqualTo(8);
                 }
             }
         }

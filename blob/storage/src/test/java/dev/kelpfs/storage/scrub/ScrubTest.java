@@ -230,11 +230,11 @@ class ScrubTest {
                             .isInstanceOf(CompactResult.Compacted.class);
                     assertThat(vacuum.commit(volume)).isInstanceOf(CommitResult.Committed.class);
                 }
-            } catch (IOException failed) {
-                throw new AssertionError(failed);
+            } catch (IOException e) {
+                throw new AssertionError(e);
             }
         });
-        long bytes = volume.numbers().datBytes();
+        long bytes = volume.stats().datBytes();
         assertThat(slow.run(volume, ScrubDepth.RECORDS, 100, () -> false))
                 .isEqualTo(new Scrubbed(8, 0, List.of(), List.of()));
         assertThat(pauses.get()).isGreaterThan(3);
@@ -250,8 +250,8 @@ class ScrubTest {
             nanos.addAndGet(pause);
             try {
                 volume.unmount(false);
-            } catch (IOException failed) {
-                throw new AssertionError(failed);
+            } catch (IOException e) {
+                throw new AssertionError(e);
             }
         });
         assertThat(slow.run(volume, ScrubDepth.RECORDS, 100, () -> false)).isInstanceOf(ScrubResult.Unmounted.class);

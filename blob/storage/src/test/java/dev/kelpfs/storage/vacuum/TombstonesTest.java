@@ -31,13 +31,12 @@ class TombstonesTest {
 
     private Optional<TreeSet<Long>> tombstones(Volume volume) throws IOException {
         try (DiskFile dat = disk.open(FILES.dat(), Open.READ)) {
-            return Tombstones.read(disk, FILES, dat, volume.numbers().revision())
-                    .map(found -> {
-                        TreeSet<Long> keys = new TreeSet<>();
-                        found.forEach(keys::add);
-                        keys.forEach(key -> assertThat(found.contains(key)).isTrue());
-                        return keys;
-                    });
+            return Tombstones.read(disk, FILES, dat, volume.stats().revision()).map(found -> {
+                TreeSet<Long> keys = new TreeSet<>();
+                found.forEach(keys::add);
+                keys.forEach(key -> assertThat(found.contains(key)).isTrue());
+                return keys;
+            });
         }
     }
 
@@ -88,7 +87,7 @@ class TombstonesTest {
         dat[5]++;
         write(disk, FILES.dat(), dat);
         Volume opened = VacuumFixtures.open(disk);
-        assertThat(opened.numbers().revision()).isEqualTo(2);
+        assertThat(opened.stats().revision()).isEqualTo(2);
         assertThat(tombstones(opened)).isEmpty();
         vacuum(opened);
         assertThat(tombstones(opened))

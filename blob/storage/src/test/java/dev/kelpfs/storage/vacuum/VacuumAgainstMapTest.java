@@ -103,8 +103,8 @@ class VacuumAgainstMapTest {
                 for (int i = random.nextInt(6); i > 0; i--) change();
                 if (random.nextInt(8) == 0) VACUUM.cleanup(volume);
                 else if (VACUUM.commit(volume) instanceof CommitResult.Committed) commits++;
-            } catch (IOException failed) {
-                assertThat(failed).hasMessageContaining("planned");
+            } catch (IOException e) {
+                assertThat(e).hasMessageContaining("planned");
             } finally {
                 faulty = false;
             }
@@ -119,17 +119,17 @@ class VacuumAgainstMapTest {
             try {
                 if (random.nextInt(4) == 0) change();
                 return false;
-            } catch (IOException failed) {
-                throw new IllegalStateException(failed);
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
             }
         }
 
         private void reopen() throws IOException {
             if (random.nextInt(3) == 0) VACUUM.compact(volume, CompactOptions.DEFAULT, this);
-            VolumeStats before = volume.numbers();
+            VolumeStats before = volume.stats();
             volume.unmount(random.nextBoolean());
             volume = VacuumFixtures.open(disk);
-            VolumeStats after = volume.numbers();
+            VolumeStats after = volume.stats();
             assertThat(after.files()).isEqualTo(before.files());
             assertThat(after.deletedBytes()).isEqualTo(before.deletedBytes());
             assertThat(after.revision()).isEqualTo(before.revision());

@@ -107,7 +107,7 @@ class VacuumConcurrencyTest {
             for (Thread thread : threads) thread.join();
             if (failure.get() != null) throw new AssertionError("seed " + seed, failure.get());
             System.out.println(committed + " vacuums concurrent with " + writes + " writes and " + reads + " reads");
-            assertThat(volume.numbers().revision()).isEqualTo(vacuums);
+            assertThat(volume.stats().revision()).isEqualTo(vacuums);
             assertThat(volume.readOnly().reasons()).isEmpty();
             checkAll(volume);
             volume.unmount(true);
@@ -132,8 +132,8 @@ class VacuumConcurrencyTest {
     private void guarded(Work work) {
         try {
             work.run();
-        } catch (Throwable failed) {
-            failure.compareAndSet(null, failed);
+        } catch (Throwable e) {
+            failure.compareAndSet(null, e);
             stop.set(true);
         }
     }

@@ -69,8 +69,8 @@ class VacuumCrashTest {
             disk = new FaultyDisk(memory, plan);
             try {
                 execute(files);
-            } catch (IOException | IllegalStateException failed) {
-                end = failed;
+            } catch (IOException | IllegalStateException e) {
+                end = e;
             }
         }
 
@@ -125,8 +125,8 @@ class VacuumCrashTest {
             try {
                 if (!disk.hasCrashed() && random.nextInt(6) == 0) change();
                 return false;
-            } catch (IOException failed) {
-                throw new IllegalStateException(failed);
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
             }
         }
 
@@ -149,10 +149,10 @@ class VacuumCrashTest {
                 Optional<byte[]> found;
                 try {
                     found = VacuumFixtures.get(opened, each.getKey());
-                } catch (IOException corrupt) {
+                } catch (IOException e) {
                     // Allowed for unsynced data: the corruption is reported, and wrong bytes are never returned.
                     assertThat(powerLoss && allowed.size() > 1)
-                            .as("%s: key %d: %s", description, each.getKey(), corrupt)
+                            .as("%s: key %d: %s", description, each.getKey(), e)
                             .isTrue();
                     continue;
                 }
@@ -228,8 +228,8 @@ class VacuumCrashTest {
         try {
             run.check(left, files, description, true);
             run.check(left, files, description + ", reopened", true);
-        } catch (AssertionError | IOException failed) {
-            throw new AssertionError(description + " left " + left.snapshot().keySet(), failed);
+        } catch (AssertionError | IOException e) {
+            throw new AssertionError(description + " left " + left.snapshot().keySet(), e);
         }
     }
 

@@ -117,8 +117,8 @@ class VacuumPiecewiseReadTest {
         return Thread.ofPlatform().start(() -> {
             try {
                 while (!stop.get()) work.run();
-            } catch (Throwable failed) {
-                failure.compareAndSet(null, failed);
+            } catch (Throwable e) {
+                failure.compareAndSet(null, e);
                 stop.set(true);
             }
         });
@@ -126,7 +126,7 @@ class VacuumPiecewiseReadTest {
 
     /** Makes a few changes, then waits until the next vacuum is committed. */
     private void write(Volume volume, SplittableRandom random) throws IOException {
-        int revision = volume.numbers().revision();
+        int revision = volume.stats().revision();
         for (int i = 0; i < CHANGES_PER_VACUUM; i++) {
             int key = random.nextInt(1, KEYS + 1);
             if (random.nextInt(4) == 0) volume.delete(new NeedleKey(key), Optional.empty(), Durability.PROCESS_DEATH);
@@ -189,7 +189,7 @@ class VacuumPiecewiseReadTest {
     /** Waits for the given revision; returns false if the test ends first. */
     private boolean awaitSwaps(Volume volume, int revision) {
         long start = System.nanoTime();
-        while ((volume.numbers().revision() - revision & 0xffff) > 0x7fff) {
+        while ((volume.stats().revision() - revision & 0xffff) > 0x7fff) {
             if (stop.get()) return false;
             if (System.nanoTime() - start > TIMEOUT_NANOS)
                 throw new AssertionError("no vacuum was committed within a minute");

@@ -142,8 +142,8 @@ class VacuumReserveTest {
     private static void fillExcept(Disk disk, long bytes) {
         try {
             leave(disk, bytes);
-        } catch (IOException unexpected) {
-            throw new IllegalStateException(unexpected);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -61,7 +61,7 @@ class VacuumStatesTest {
 
     private static void assertUnchanged(Disk disk, Volume volume) throws IOException {
         assertThat(disk.list(VacuumFixtures.DATA)).containsExactly("7.dat", "7.idx", "7.vif");
-        assertThat(volume.numbers().revision()).isZero();
+        assertThat(volume.stats().revision()).isZero();
         for (int key = 6; key <= 10; key++) assertThat(get(volume, key)).hasValue(ONE);
         put(volume, 1, TWO);
         assertThat(get(volume, 1)).hasValue(TWO);
@@ -150,7 +150,7 @@ class VacuumStatesTest {
         List<Long> seen = new ArrayList<>();
         VACUUM.compact(volume, CompactOptions.DEFAULT, seen::add);
         assertThat(seen).isSorted().hasSizeBetween(5, 8);
-        assertThat(seen.getLast()).isEqualTo(volume.numbers().datBytes() - 8);
+        assertThat(seen.getLast()).isEqualTo(volume.stats().datBytes() - 8);
         VACUUM.cleanup(volume);
         CompactObserver cancelling = new CompactObserver() {
             private boolean enough;
@@ -312,7 +312,7 @@ class VacuumStatesTest {
         clock.seconds.addAndGet(3600);
         assertThat(copied(volume)).isZero();
         vacuum(volume);
-        assertThat(volume.numbers().datBytes()).isEqualTo(8);
+        assertThat(volume.stats().datBytes()).isEqualTo(8);
     }
 
     @Test
@@ -347,7 +347,7 @@ class VacuumStatesTest {
         Vacuum slow = new Vacuum(nanos::get, nanos::addAndGet);
         slow.compact(volume, CompactOptions.DEFAULT.withRateLimit(100_000), NO_OBSERVER);
         // Everything is read twice: once to copy it and once to verify the copy.
-        double seconds = 2.0 * volume.numbers().datBytes() / 100_000;
+        double seconds = 2.0 * volume.stats().datBytes() / 100_000;
         assertThat(nanos.get() / 1e9).isBetween(seconds - 0.5, seconds + 0.5);
         nanos.set(0);
         slow.compact(volume, CompactOptions.DEFAULT, NO_OBSERVER);
@@ -367,8 +367,8 @@ class VacuumStatesTest {
             Thread writer = Thread.ofPlatform().start(() -> {
                 try {
                     if (++pauses[0] <= 5) put(volume, 1000 + pauses[0], data);
-                } catch (IOException failed) {
-                    throw new IllegalStateException(failed);
+                } catch (IOException e) {
+                    throw new IllegalStateException(e);
                 }
             });
             assertThat(writer.join(Duration.ofSeconds(60))).isTrue();
@@ -398,8 +398,8 @@ class VacuumStatesTest {
                 try {
                     if (!resume.await(60, TimeUnit.SECONDS))
                         throw new IllegalStateException("timed out waiting to resume the vacuum");
-                } catch (InterruptedException stop) {
-                    throw new IllegalStateException(stop);
+                } catch (InterruptedException e) {
+                    throw new IllegalStateException(e);
                 }
                 return false;
             }
@@ -407,8 +407,8 @@ class VacuumStatesTest {
         Thread first = Thread.ofPlatform().start(() -> {
             try {
                 result.set(VACUUM.compact(volume, CompactOptions.DEFAULT, waiting));
-            } catch (IOException failed) {
-                result.set(failed);
+            } catch (IOException e) {
+                result.set(e);
             }
         });
         assertThat(inside.await(60, TimeUnit.SECONDS)).isTrue();
@@ -419,8 +419,8 @@ class VacuumStatesTest {
         Thread unmounting = Thread.ofPlatform().start(() -> {
             try {
                 volume.unmount(true);
-            } catch (IOException failed) {
-                result.set(failed);
+            } catch (IOException e) {
+                result.set(e);
             }
         });
         resume.countDown();

@@ -105,9 +105,9 @@ class VacuumTest {
         vacuum(volume);
         put(volume, 2, ONE);
         delete(volume, 4);
-        VolumeStats numbers = volume.numbers();
+        VolumeStats numbers = volume.stats();
         volume.unmount(true);
-        VolumeStats opened = VacuumFixtures.open(disk).numbers();
+        VolumeStats opened = VacuumFixtures.open(disk).stats();
         assertThat(numbers.revision()).isEqualTo(1);
         assertThat(opened.files()).isEqualTo(numbers.files()).isEqualTo(26);
         assertThat(opened.fileBytes()).isEqualTo(numbers.fileBytes());
@@ -138,13 +138,13 @@ class VacuumTest {
         Volume volume = VacuumFixtures.open(seaweedDisk, files);
         Map<Long, String> before = contents(volume, seaweedDisk, files);
         assertThat(before).isNotEmpty();
-        int revision = volume.numbers().revision();
+        int revision = volume.stats().revision();
         vacuum(volume);
         assertThat(contents(volume, seaweedDisk, files)).isEqualTo(before);
         volume.unmount(true);
         Volume opened = VacuumFixtures.open(seaweedDisk, files);
         assertThat(opened.readOnly().reasons()).isEmpty();
-        assertThat(opened.numbers().revision()).isEqualTo(revision + 1);
+        assertThat(opened.stats().revision()).isEqualTo(revision + 1);
         assertThat(contents(opened, seaweedDisk, files)).isEqualTo(before);
     }
 
@@ -312,8 +312,8 @@ class VacuumTest {
                         put(volume, 22, new byte[0]);
                         put(volume, 4, new byte[0]);
                     }
-                } catch (IOException failed) {
-                    throw new IllegalStateException(failed);
+                } catch (IOException e) {
+                    throw new IllegalStateException(e);
                 }
                 return false;
             }

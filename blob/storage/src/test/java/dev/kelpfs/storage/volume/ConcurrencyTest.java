@@ -162,7 +162,7 @@ class ConcurrencyTest {
         Volume again = VolumeOpener.open(context(RealDisk.create(), diskThreads), files("3"))
                 .orElseThrow();
         assertThat(again.readOnly().isWritable()).isTrue();
-        assertThat(again.numbers().files()).isEqualTo(3_000);
+        assertThat(again.stats().files()).isEqualTo(3_000);
         for (int w = 0; w < 6; w++) {
             for (int key = w * 1_000 + 1; key < w * 1_000 + 501; key++) {
                 assertThat(new String(Volumes.get(again, key).orElseThrow())).isEqualTo("data of " + key);
@@ -187,8 +187,8 @@ class ConcurrencyTest {
         return Thread.ofPlatform().start(() -> {
             try {
                 work.run();
-            } catch (Throwable failed) {
-                failures.add(failed);
+            } catch (Throwable e) {
+                failures.add(e);
             }
         });
     }

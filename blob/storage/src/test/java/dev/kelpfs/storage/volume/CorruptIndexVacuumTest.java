@@ -67,7 +67,7 @@ class CorruptIndexVacuumTest {
         store(volume, 4, "");
         store(volume, 6, "back again");
         delete(volume, 5);
-        oldRows = (int) volume.numbers().idxBytes() / IndexRow.BYTES;
+        oldRows = (int) volume.stats().idxBytes() / IndexRow.BYTES;
         // These include the keys that result from flipping a bit in the old keys, and one old key.
         for (long key = 0; key < RECENT; key++) store(volume, 0x101 + key, "recent " + key);
         for (long key = 1; key <= emptyFiles; key++) store(volume, 0x1000 + key, "");
@@ -167,7 +167,7 @@ class CorruptIndexVacuumTest {
                 assertThat(Volumes.get(volume, each.getKey()).map(ByteBuffer::wrap))
                         .as("%s: key %x", description, each.getKey())
                         .isEqualTo(each.getValue().map(ByteBuffer::wrap));
-            } catch (CorruptRecordException detected) {
+            } catch (CorruptRecordException e) {
                 assertThat(each.getKey()).as(description).isEqualTo(key);
             }
         }

@@ -59,7 +59,7 @@ class CorruptKeyTest {
         store(volume, 4, "");
         delete(volume, 6);
         store(volume, 6, "back again");
-        rows = (int) volume.numbers().idxBytes() / IndexRow.BYTES;
+        rows = (int) volume.stats().idxBytes() / IndexRow.BYTES;
         for (long key = 1; old && key <= RECENT; key++) store(volume, key << 20 | 7, "recent " + key);
         volume.unmount(true);
         dat = Volumes.bytes(disk, Volumes.FILES.dat());

@@ -65,7 +65,7 @@ class CorruptReadOnlyFlagTest {
                     // If deletes were disallowed, they must stay disallowed.
                     if (!canDelete)
                         assertThat(state.deleteRejection()).as(description).isPresent();
-                } catch (VolumeRejectedException other) {
+                } catch (VolumeRejectedException e) {
                     // The flip changed the offset size.
                     rejected++;
                 }

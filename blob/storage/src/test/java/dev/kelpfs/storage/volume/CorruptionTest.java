@@ -152,7 +152,7 @@ class CorruptionTest {
                         if (!same(
                                 allowed(opened, key, "old row"),
                                 histories.get(key).getLast())) wrong.add(key);
-                    } catch (CorruptRecordException detected) {
+                    } catch (CorruptRecordException e) {
                         wrong.add(key);
                     }
                 }
@@ -174,9 +174,9 @@ class CorruptionTest {
         Volume volume;
         try {
             volume = Volumes.open(disk);
-        } catch (VolumeRejectedException rejected) {
+        } catch (VolumeRejectedException e) {
             // The superblock and info file affect the whole volume; the message identifies the file.
-            assertThat(rejected.getMessage()).as(description).contains("/data/7.");
+            assertThat(e.getMessage()).as(description).contains("/data/7.");
             assertThat(description).containsAnyOf("byte 0 of .dat", ".vif");
             return;
         }
@@ -216,8 +216,8 @@ class CorruptionTest {
                 assertThat(same(found, each.getValue().getLast()))
                         .as("%s: key %d does not have its latest content", description, each.getKey())
                         .isTrue();
-            } catch (CorruptRecordException detected) {
-                assertThat(detected.getMessage()).as(description).contains("/data/7.dat at ");
+            } catch (CorruptRecordException e) {
+                assertThat(e.getMessage()).as(description).contains("/data/7.dat at ");
                 failed++;
             }
         }

@@ -137,8 +137,8 @@ class CrashEnumerationTest {
                 FaultyDisk repairing = new FaultyDisk(again, FaultPlan.crashAt(crash, random.nextInt(40)));
                 try {
                     Volumes.open(repairing, script.files()).unmount(false);
-                } catch (IOException died) {
-                    if (!repairing.hasCrashed()) throw died;
+                } catch (IOException e) {
+                    if (!repairing.hasCrashed()) throw e;
                 }
                 for (int i = 0; i < 8; i++) {
                     String description = "crash " + crash + " during recovery, loss " + i + " of " + state;
@@ -190,9 +190,9 @@ class CrashEnumerationTest {
                 MemoryDisk left = run.disk.afterPowerLoss(PowerLossChoices.random(random));
                 try {
                     run.checkPowerLoss(left, "loss " + i);
-                } catch (VolumeRejectedException rejected) {
+                } catch (VolumeRejectedException e) {
                     // The superblock of a vacuumed volume never reached the disk.
-                    assertThat(rejected).hasMessageContaining(".dat");
+                    assertThat(e).hasMessageContaining(".dat");
                 }
                 states.incrementAndGet();
             }
@@ -211,8 +211,8 @@ class CrashEnumerationTest {
                     created.append(Volumes.draft(1, 1, new byte[] {1, 2, 3}), Durability.POWER_LOSS);
                     created.unmount(true);
                     VolumeRemoval.removeAll(disk, Volumes.FILES);
-                } catch (IOException died) {
-                    if (!disk.hasCrashed()) throw died;
+                } catch (IOException e) {
+                    if (!disk.hasCrashed()) throw e;
                 }
                 PowerLossEnumerator losses = new PowerLossEnumerator();
                 int number = 0;
@@ -245,13 +245,13 @@ class CrashEnumerationTest {
         Optional<Volume> opened;
         try {
             opened = VolumeOpener.open(Volumes.context(disk), Volumes.FILES);
-        } catch (VolumeRejectedException unfinished) {
+        } catch (VolumeRejectedException e) {
             return Optional.empty();
         }
         if (opened.isEmpty()) return Optional.empty();
         try {
             return Volumes.get(opened.get(), 1);
-        } catch (CorruptRecordException unsynced) {
+        } catch (CorruptRecordException e) {
             return Optional.empty();
         } finally {
             opened.get().unmount(false);
@@ -266,12 +266,12 @@ class CrashEnumerationTest {
                 : new byte[0];
         try {
             run.checkPowerLoss(left, description);
-        } catch (AssertionError | IOException failed) {
+        } catch (AssertionError | IOException e) {
             HexFormat hex = HexFormat.of();
             throw new AssertionError(
                     description + " left " + left.snapshot().keySet() + " " + hex.formatHex(dat) + " and "
                             + hex.formatHex(idx) + " of " + run.script,
-                    failed);
+                    e);
         }
         states.incrementAndGet();
     }

@@ -65,8 +65,8 @@ final class CrashRun {
         try {
             volume = Volumes.open(disk, script.files());
             for (Step step : script.steps()) execute(step);
-        } catch (IOException failed) {
-            if (!disk.hasCrashed()) throw failed;
+        } catch (IOException e) {
+            if (!disk.hasCrashed()) throw e;
         }
     }
 
@@ -179,10 +179,10 @@ final class CrashRun {
             Optional<byte[]> found;
             try {
                 found = Volumes.get(opened, each.getKey());
-            } catch (IOException corrupt) {
+            } catch (IOException e) {
                 // Allowed for unsynced data: the corruption is reported, and wrong bytes are never returned.
                 assertThat(powerLoss && allowed.size() > 1)
-                        .as("%s: key %d: %s", description, each.getKey(), corrupt)
+                        .as("%s: key %d: %s", description, each.getKey(), e)
                         .isTrue();
                 continue;
             }

@@ -41,8 +41,8 @@ class DataHashScanTest {
     private static void scan(Volume volume, ByteRateLimiter rate) {
         try {
             assertThat(DataHashScan.complete(volume, rate)).isTrue();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

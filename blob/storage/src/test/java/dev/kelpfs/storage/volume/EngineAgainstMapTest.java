@@ -171,8 +171,8 @@ class EngineAgainstMapTest {
                 result = inline
                         ? volume.tryAppend(Volumes.draft(key, cookie, data))
                         : volume.append(Volumes.draft(key, cookie, data), durability());
-            } catch (IOException planned) {
-                assertThat(faultOccurred).as("%s", planned).isTrue();
+            } catch (IOException e) {
+                assertThat(faultOccurred).as("%s", e).isTrue();
                 if (!volume.readOnly().isWritable()) alternatives.put(key, Optional.of(after));
                 return;
             }
@@ -211,8 +211,8 @@ class EngineAgainstMapTest {
             AppendResult result;
             try {
                 result = volume.append(Volumes.key(key), record, durability());
-            } catch (IOException planned) {
-                assertThat(faultOccurred).as("%s", planned).isTrue();
+            } catch (IOException e) {
+                assertThat(faultOccurred).as("%s", e).isTrue();
                 if (!volume.readOnly().isWritable()) alternatives.put(key, Optional.of(after));
                 return;
             }
@@ -246,8 +246,8 @@ class EngineAgainstMapTest {
             DeleteResult result;
             try {
                 result = volume.delete(Volumes.key(key), cookie.map(Volumes::cookie), durability());
-            } catch (IOException planned) {
-                assertThat(faultOccurred).as("%s", planned).isTrue();
+            } catch (IOException e) {
+                assertThat(faultOccurred).as("%s", e).isTrue();
                 if (!volume.readOnly().isWritable()) alternatives.put(key, Optional.empty());
                 return;
             }
@@ -284,19 +284,19 @@ class EngineAgainstMapTest {
                     case CommitResult other -> throw new AssertionError("unexpected " + other);
                 };
                 if (committed) vacuums.incrementAndGet();
-            } catch (IOException planned) {
-                assertThat(faultOccurred || small).as("%s", planned).isTrue();
+            } catch (IOException e) {
+                assertThat(faultOccurred || small).as("%s", e).isTrue();
             }
             for (long key : cookies.keySet()) if (!model.containsKey(key)) forgotten.add(key);
         }
 
         private void reopen() throws IOException {
             faulty = false;
-            VolumeStats before = volume.numbers();
+            VolumeStats before = volume.stats();
             volume.unmount(random.nextBoolean());
             volume = Volumes.open(disk, files);
             if (!small) assertThat(volume.readOnly().reasons()).isEmpty();
-            VolumeStats after = volume.numbers();
+            VolumeStats after = volume.stats();
             if (!alternatives.isEmpty()) return;
             assertThat(after.datBytes()).isEqualTo(before.datBytes());
             assertThat(after.idxBytes()).isEqualTo(before.idxBytes());

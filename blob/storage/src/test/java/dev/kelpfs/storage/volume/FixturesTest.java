@@ -101,8 +101,8 @@ class FixturesTest {
         Volume ttl = Volumes.open(load("ttl", "ttl_18"), Volumes.files("ttl_18"));
         assertThat(ttl.ttl()).isEqualTo(Ttl.parse("3y"));
         Volume vacuumed = Volumes.open(load("vacuumed", "vacuumed_23"), Volumes.files("vacuumed_23"));
-        assertThat(vacuumed.numbers().revision()).isEqualTo(1);
-        assertThat(vacuumed.numbers().files()).isEqualTo(15);
+        assertThat(vacuumed.stats().revision()).isEqualTo(1);
+        assertThat(vacuumed.stats().files()).isEqualTo(15);
         assertThat(vacuumed.version()).isEqualTo(RecordVersion.V3);
         assertThat(vacuumed.collection()).isEqualTo(Volumes.collection("vacuumed"));
         assertThat(vacuumed.id()).isEqualTo(Volumes.id(23));
@@ -237,8 +237,8 @@ class FixturesTest {
         try (InputStream in = FixturesTest.class.getResourceAsStream(ROOT + name)) {
             if (in == null) throw new IllegalStateException("missing fixture " + name);
             return in.readAllBytes();
-        } catch (IOException failed) {
-            throw new IllegalStateException(failed);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
         }
     }
 

@@ -37,8 +37,8 @@ class GroupSyncTest {
                 firstSyncStarted.countDown();
                 try {
                     firstSyncReleased.await();
-                } catch (InterruptedException stop) {
-                    throw new IOException(stop);
+                } catch (InterruptedException e) {
+                    throw new IOException(e);
                 }
             }
             if (runsOutOfMemory) throw new OutOfMemoryError("planned");
@@ -96,8 +96,8 @@ class GroupSyncTest {
                     try {
                         commit.await();
                         completed.incrementAndGet();
-                    } catch (IOException failed) {
-                        throw new IllegalStateException(failed);
+                    } catch (IOException e) {
+                        throw new IllegalStateException(e);
                     }
                 }));
                 if (i == 0) file.firstSyncStarted.await();
@@ -164,8 +164,8 @@ class GroupSyncTest {
         return Thread.ofPlatform().start(() -> {
             try {
                 commit.await();
-            } catch (IOException failed) {
-                throw new IllegalStateException(failed);
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
             }
         });
     }

@@ -99,9 +99,9 @@ class LargeWriteCrashTest {
         byte[] idx = Volumes.bytes(left, run.script.files().idx());
         try {
             run.checkPowerLoss(left, description);
-        } catch (AssertionError | IOException failed) {
+        } catch (AssertionError | IOException e) {
             throw new AssertionError(
-                    description + ", left rows " + HexFormat.of().formatHex(idx) + " for " + run.script, failed);
+                    description + ", left rows " + HexFormat.of().formatHex(idx) + " for " + run.script, e);
         }
         states.incrementAndGet();
     }
@@ -231,8 +231,8 @@ class LargeWriteCrashTest {
                 FaultyDisk starting = new FaultyDisk(disk, FaultPlan.crashAt(crash, random.nextInt(12_000)));
                 try {
                     Volumes.open(starting).unmount(false);
-                } catch (IOException died) {
-                    if (!starting.hasCrashed()) throw died;
+                } catch (IOException e) {
+                    if (!starting.hasCrashed()) throw e;
                 }
                 PowerLossEnumerator losses = new PowerLossEnumerator();
                 do {

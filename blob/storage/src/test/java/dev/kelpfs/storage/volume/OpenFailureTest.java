@@ -78,7 +78,7 @@ class OpenFailureTest {
             FailingDisk failing = new FailingDisk(disk, reads);
             try {
                 Volumes.open(failing).unmount(false);
-            } catch (IOException planned) {
+            } catch (IOException e) {
                 failed++;
             }
             assertThat(failing.open)

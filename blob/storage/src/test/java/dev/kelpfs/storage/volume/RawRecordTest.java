@@ -78,10 +78,10 @@ class RawRecordTest {
         Volume volume = Volumes.open(targetDisk);
         Volumes.put(volume, 1, 1, new byte[] {1});
         assertThat(append(volume, 5, record)).isInstanceOf(AppendResult.Stored.class);
-        VolumeStats once = volume.numbers();
+        VolumeStats once = volume.stats();
         assertThat(append(volume, 5, record))
                 .isEqualTo(new AppendResult.Unchanged(HELLO.length, NeedleChecksum.of(ByteBuffer.wrap(HELLO))));
-        assertThat(volume.numbers()).isEqualTo(once);
+        assertThat(volume.stats()).isEqualTo(once);
         volume.unmount(false);
 
         volume = Volumes.open(targetDisk);
@@ -201,7 +201,7 @@ class RawRecordTest {
         Volumes.createFiles(targetDisk, RecordVersion.V2);
         Volume older = Volumes.open(targetDisk);
         assertThatThrownBy(() -> append(older, 5, record)).hasMessageContaining("version");
-        assertThat(older.numbers().datBytes()).isEqualTo(8);
+        assertThat(older.stats().datBytes()).isEqualTo(8);
         older.markReadOnly(false, false);
         assertThat(append(older, 5, record)).isInstanceOf(AppendResult.ReadOnly.class);
     }
@@ -215,7 +215,7 @@ class RawRecordTest {
         Volume volume = Volumes.create(targetDisk);
         Volumes.put(volume, 5, 7, HELLO);
         int body = Volumes.draft(5, 7, HELLO).bodyBytes(RecordVersion.V3);
-        long deletionAt = volume.numbers().datBytes();
+        long deletionAt = volume.stats().datBytes();
         volume.delete(Volumes.key(5), Optional.of(Volumes.cookie(7)), Durability.PROCESS_DEATH);
         assertThat(volume.records().recordAt(8, body).orElseThrow().metadata().key())
                 .isEqualTo(Volumes.key(5));

@@ -37,8 +37,8 @@ class SmallHeapIT {
             Volume volume = Volumes.open(RealDisk.create(), files(Path.of(args[0])));
             if (!volume.readOnly().isWritable())
                 throw new IOException(volume.readOnly().toString());
-            if (volume.numbers().deleted() != DELETIONS)
-                throw new IOException("only " + volume.numbers().deleted() + " deletions");
+            if (volume.stats().deleted() != DELETIONS)
+                throw new IOException("only " + volume.stats().deleted() + " deletions");
             volume.unmount(false);
         }
     }

@@ -39,9 +39,9 @@ class TornTailTest {
         Volumes.createFiles(disk, version);
         Volume volume = Volumes.open(disk);
         Volumes.put(volume, 1, 1, FIRST);
-        second = (int) volume.numbers().datBytes();
+        second = (int) volume.stats().datBytes();
         Volumes.put(volume, 2, 1, data);
-        third = (int) volume.numbers().datBytes();
+        third = (int) volume.stats().datBytes();
         Volumes.put(volume, 3, 1, LAST);
         volume.unmount(true);
         dat = Volumes.bytes(disk, FILES.dat());
@@ -161,8 +161,8 @@ class TornTailTest {
                     new FaultyDisk(Volumes.disk(disk.directories(), disk.snapshot()), FaultPlan.crashAt(crash, 9));
             try {
                 Volumes.open(repairing).unmount(false);
-            } catch (IOException died) {
-                if (!repairing.hasCrashed()) throw died;
+            } catch (IOException e) {
+                if (!repairing.hasCrashed()) throw e;
             }
             PowerLossEnumerator losses = new PowerLossEnumerator();
             do {

@@ -111,7 +111,7 @@ class VolumeTest {
         assertThat(put(volume, 1, 8, WORLD)).isInstanceOf(AppendResult.WrongCookie.class);
         assertThat(put(volume, 1, 9, WORLD)).isInstanceOf(AppendResult.Stored.class);
         assertThat(get(volume, 1)).hasValue(WORLD);
-        assertThat(volume.numbers().deleted()).isEqualTo(1);
+        assertThat(volume.stats().deleted()).isEqualTo(1);
 
         NeedleDraft copy = NeedleDraft.of(key(1), cookie(0))
                 .data(ByteBuffer.wrap(HELLO))
@@ -175,14 +175,14 @@ class VolumeTest {
         Volume volume = Volumes.create(disk);
         for (int i = 1; i <= 100; i++) put(volume, i, i, new byte[i]);
         for (int i = 1; i <= 100; i += 3) delete(volume, i, i);
-        VolumeStats before = volume.numbers();
+        VolumeStats before = volume.stats();
         volume.unmount(true);
         assertThat(put(volume, 1, 1, HELLO)).isInstanceOf(AppendResult.Unmounted.class);
         assertThat(volume.find(key(2))).isInstanceOf(FindResult.Unmounted.class);
 
         Volume reloaded = Volumes.open(disk);
-        assertThat(reloaded.numbers()).isEqualTo(before);
-        assertThat(reloaded.numbers().maxKey()).isEqualTo(100);
+        assertThat(reloaded.stats()).isEqualTo(before);
+        assertThat(reloaded.stats().maxKey()).isEqualTo(100);
         for (int i = 1; i <= 100; i++) assertThat(get(reloaded, i).isPresent()).isEqualTo(i % 3 != 1);
     }
 
@@ -251,9 +251,9 @@ class VolumeTest {
         small.createDirectories(Volumes.DATA);
         Volume volume = Volumes.create(small);
         put(volume, 1, 1, HELLO);
-        long bytes = volume.numbers().datBytes();
+        long bytes = volume.stats().datBytes();
         assertThat(put(volume, 2, 1, new byte[4_000])).isInstanceOf(AppendResult.DiskFull.class);
-        assertThat(volume.numbers().datBytes()).isEqualTo(bytes);
+        assertThat(volume.stats().datBytes()).isEqualTo(bytes);
         assertThat(small.size(Volumes.FILES.dat())).isEqualTo(bytes);
         assertThat(put(volume, 3, 1, HELLO)).isInstanceOf(AppendResult.Stored.class);
         volume.unmount(true);
@@ -279,9 +279,9 @@ class VolumeTest {
             assertThatThrownBy(() -> put(volume, 2, 1, WORLD)).hasMessage("planned");
             assertThat(volume.readOnly().isWritable()).isTrue();
             assertThat(faulty.size(Volumes.FILES.dat()))
-                    .isEqualTo(volume.numbers().datBytes());
+                    .isEqualTo(volume.stats().datBytes());
             assertThat(faulty.size(Volumes.FILES.idx()))
-                    .isEqualTo(volume.numbers().idxBytes());
+                    .isEqualTo(volume.stats().idxBytes());
         }
         put(volume, 3, 1, WORLD);
         Volume reloaded = Volumes.open(faulty.afterProcessDeath());

@@ -47,8 +47,8 @@ final class Volumes {
         MemoryDisk disk = new MemoryDisk(InstantSource.fixed(NOW), 1L << 30);
         try {
             disk.createDirectories(DATA);
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
         }
         return disk;
     }

@@ -119,20 +119,20 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     @Override
     public void allocateVolume(AllocateVolumeRequest request, StreamObserver<AllocateVolumeResponse> out) {
         respond(out, () -> {
-            NewVolume wanted = wanted(request);
-            switch (store.allocate(wanted)) {
+            NewVolume newVolume = newVolume(request);
+            switch (store.allocate(newVolume)) {
                 case AllocateResult.Allocated _ -> heartbeat.volumesChanged();
-                case AllocateResult.AlreadyMounted _ -> throw failed("volume id " + wanted.id() + " already exists");
+                case AllocateResult.AlreadyMounted _ -> throw failed("volume id " + newVolume.id() + " already exists");
                 case AllocateResult.Conflict(var reason) ->
-                    throw failed("volume id " + wanted.id() + " is in use: " + reason);
+                    throw failed("volume id " + newVolume.id() + " is in use: " + reason);
                 case AllocateResult.NoSpace(var detail) ->
-                    throw failed("no space for volume " + wanted.id() + ": " + detail);
+                    throw failed("no space for volume " + newVolume.id() + ": " + detail);
             }
             return AllocateVolumeResponse.getDefaultInstance();
         });
     }
 
-    private static NewVolume wanted(AllocateVolumeRequest request) throws StatusException {
+    private static NewVolume newVolume(AllocateVolumeRequest request) throws StatusException {
         if (request.getVersion() < 1 || request.getVersion() > NEW_VOLUME_VERSION) {
             throw failed("volume super block version " + request.getVersion() + " is not supported");
         }
@@ -149,8 +149,8 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
                     Ttl.parse(request.getTtl()),
                     new DiskType(request.getDiskType()),
                     Math.max(0, request.getPreallocate()));
-        } catch (IllegalArgumentException invalid) {
-            throw failed(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw failed(String.valueOf(e.getMessage()));
         }
     }
 
@@ -209,8 +209,8 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
                         "deleted collection \"{}\": volumes {}",
                         request.getCollection(),
                         store.deleteCollection(new CollectionName(request.getCollection())));
-            } catch (IllegalArgumentException invalidName) {
-                throw failed(String.valueOf(invalidName.getMessage()));
+            } catch (IllegalArgumentException e) {
+                throw failed(String.valueOf(e.getMessage()));
             } finally {
                 heartbeat.volumesChanged();
             }
@@ -309,12 +309,12 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     public void volumeStatus(VolumeStatusRequest request, StreamObserver<VolumeStatusResponse> out) {
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
-            VolumeStats numbers = volume.numbers();
+            VolumeStats stats = volume.stats();
             return VolumeStatusResponse.newBuilder()
                     .setIsReadOnly(!volume.readOnly().isWritable())
-                    .setVolumeSize(numbers.datBytes())
-                    .setFileCount(numbers.files())
-                    .setFileDeletedCount(numbers.deleted())
+                    .setVolumeSize(stats.datBytes())
+                    .setFileCount(stats.files())
+                    .setFileDeletedCount(stats.deleted())
                     .build();
         });
     }

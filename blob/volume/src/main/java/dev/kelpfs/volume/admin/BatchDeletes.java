@@ -55,8 +55,8 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
         FileId id;
         try {
             id = FileId.of(volume(text.substring(0, comma)), text.substring(comma + 1));
-        } catch (IllegalArgumentException noFileId) {
-            return Outcome.failed(400, String.valueOf(noFileId.getMessage()));
+        } catch (IllegalArgumentException e) {
+            return Outcome.failed(400, String.valueOf(e.getMessage()));
         }
         Optional<Volume> volume = store.volume(id.volume());
         Optional<ErasureCodedVolume> shards = volume.isPresent() ? Optional.empty() : ecVolumes.volume(id.volume());
@@ -66,8 +66,8 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
         try {
             if (shards.isPresent()) return delete(shards.get(), id, checkCookie);
             return checkCookie ? deleteChecked(volume.get(), id) : delete(volume.get(), id, Optional.empty());
-        } catch (IOException failed) {
-            return Outcome.failed(500, String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            return Outcome.failed(500, String.valueOf(e.getMessage()));
         }
     }
 
@@ -90,7 +90,7 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
     private static VolumeId volume(String text) {
         try {
             return VolumeId.parse(text);
-        } catch (IllegalArgumentException noVolume) {
+        } catch (IllegalArgumentException e) {
             return NO_VOLUME;
         }
     }

@@ -50,8 +50,8 @@ public final class MaintenanceInterceptor implements ServerInterceptor {
         if (MUTATING_METHODS.contains(call.getMethodDescriptor().getBareMethodName())) {
             try {
                 state.checkNotInMaintenance();
-            } catch (StatusException rejection) {
-                call.close(rejection.getStatus(), new Metadata());
+            } catch (StatusException e) {
+                call.close(e.getStatus(), new Metadata());
                 return new ServerCall.Listener<>() {};
             }
         }

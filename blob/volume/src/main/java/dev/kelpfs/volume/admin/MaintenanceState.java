@@ -45,10 +45,9 @@ public final class MaintenanceState {
                 if (file.read(content, content.position()) < 0) break;
             }
             return new MaintenanceState(disk, path, VolumeServerState.parseFrom(content.flip()));
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new IOException(
-                    "cannot parse " + path + " (" + unreadable.getMessage() + "); delete it to clear maintenance mode",
-                    unreadable);
+                    "cannot parse " + path + " (" + e.getMessage() + "); delete it to clear maintenance mode", e);
         }
     }
 
@@ -62,14 +61,14 @@ public final class MaintenanceState {
      * @param requested the new state, whose version must match the current version (optimistic locking) so that
      *     administrators do not overwrite each other's changes
      */
-    synchronized VolumeServerState change(VolumeServerState wanted) throws StatusException, IOException {
-        if (wanted.getVersion() != state.getVersion()) {
+    synchronized VolumeServerState change(VolumeServerState requested) throws StatusException, IOException {
+        if (requested.getVersion() != state.getVersion()) {
             throw failed("version mismatch: the state is at version " + Integer.toUnsignedString(state.getVersion())
-                    + ", but the request expected " + Integer.toUnsignedString(wanted.getVersion())
+                    + ", but the request expected " + Integer.toUnsignedString(requested.getVersion())
                     + "; fetch the state and retry");
         }
         VolumeServerState next =
-                wanted.toBuilder().setVersion(state.getVersion() + 1).build();
+                requested.toBuilder().setVersion(state.getVersion() + 1).build();
         Path staged = path.resolveSibling(FILE + ".tmp");
         disk.delete(staged);
         try (DiskFile file = disk.open(staged, Open.CREATE_NEW)) {

@@ -51,13 +51,13 @@ public record MasterReadOnlyNotifier(
                             .setDiskType(report.diskType().tag())
                             .setIsReadonly(readOnly)
                             .build());
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             LOG.warn(
                     "failed to notify master {} that volume {} is {}; the next heartbeat will report it: {}",
                     current.get(),
                     id,
                     readOnly ? "read-only" : "writable",
-                    GrpcStatusText.of(failed.getStatus()));
+                    GrpcStatusText.of(e.getStatus()));
         }
     }
 }

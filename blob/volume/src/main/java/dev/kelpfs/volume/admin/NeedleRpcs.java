@@ -82,8 +82,8 @@ public final class NeedleRpcs {
         }
         try {
             return volume.records().recordAt(offset, bodyBytes).orElseThrow(() -> notFound(volume.id()));
-        } catch (CorruptRecordException corrupt) {
-            throw failed("read needle blob: " + corrupt.getMessage());
+        } catch (CorruptRecordException e) {
+            throw failed("read needle blob: " + e.getMessage());
         }
     }
 
@@ -99,9 +99,8 @@ public final class NeedleRpcs {
                     request.getSize(),
                     SOURCE_NAME,
                     0);
-        } catch (CorruptRecordException corrupt) {
-            throw failed("write needle blob: not a valid record of " + request.getSize() + " bytes: "
-                    + corrupt.getMessage());
+        } catch (CorruptRecordException e) {
+            throw failed("write needle blob: not a valid record of " + request.getSize() + " bytes: " + e.getMessage());
         }
         return switch (volume.append(key, record, Durability.PROCESS_DEATH)) {
             case AppendResult.Stored _, AppendResult.Unchanged _ -> WriteNeedleBlobResponse.getDefaultInstance();

@@ -42,9 +42,9 @@ public record Pings(
                     .withDeadlineAfter(DEADLINE_SECONDS, TimeUnit.SECONDS)
                     .ping(dev.kelpfs.wire.master.PingRequest.getDefaultInstance())
                     .getStartTimeNs();
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             throw Status.UNKNOWN
-                    .withDescription("ping master " + target + ": " + GrpcStatusText.of(failed.getStatus()))
+                    .withDescription("ping master " + target + ": " + GrpcStatusText.of(e.getStatus()))
                     .asException();
         }
     }

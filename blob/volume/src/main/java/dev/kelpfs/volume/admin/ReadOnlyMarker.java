@@ -4,7 +4,7 @@ import dev.kelpfs.storage.volume.Volume;
 import java.io.IOException;
 
 /** Marks volumes read-only, both locally and on the master. */
-public record ReadOnlyMarker(MasterReadOnlyNotifier master, HeartbeatUpdates heartbeat) {
+public record ReadOnlyMarker(MasterReadOnlyNotifier notifier, HeartbeatUpdates heartbeat) {
     /**
      * Marks a volume read-only.
      *
@@ -15,12 +15,12 @@ public record ReadOnlyMarker(MasterReadOnlyNotifier master, HeartbeatUpdates hea
     void set(Volume volume, boolean canDelete, boolean persist) throws IOException {
         // Notify the master before the change so that it stops assigning files to the volume, and again afterwards
         // because an in-flight heartbeat may have cleared the mark on the master.
-        master.notifyMaster(volume.id(), true);
+        notifier.notifyMaster(volume.id(), true);
         try {
             volume.markReadOnly(canDelete, persist);
         } finally {
             heartbeat.volumesChanged();
         }
-        master.notifyMaster(volume.id(), true);
+        notifier.notifyMaster(volume.id(), true);
     }
 }

@@ -122,8 +122,8 @@ public final class ScrubRpcs {
         ScrubResult result;
         try {
             result = scrub.run(volume, depth, bytesPerSecond, cancelled);
-        } catch (IOException unreadable) {
-            result = new ScrubResult.Scrubbed(0, 1, List.of(String.valueOf(unreadable.getMessage())), List.of());
+        } catch (IOException e) {
+            result = new ScrubResult.Scrubbed(0, 1, List.of(String.valueOf(e.getMessage())), List.of());
         }
         return switch (result) {
             case ScrubResult.Scrubbed scrubbed -> {
@@ -146,9 +146,9 @@ public final class ScrubRpcs {
         try {
             marks.set(volume, false, true);
             findings.detail("volume " + volume.id() + " is now read-only");
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw failed("volume " + volume.id() + " is corrupt, and its read-only mark could not be persisted: "
-                    + failed.getMessage());
+                    + e.getMessage());
         }
     }
 

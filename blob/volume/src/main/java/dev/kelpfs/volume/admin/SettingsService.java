@@ -1,6 +1,5 @@
 package dev.kelpfs.volume.admin;
 
-import static dev.kelpfs.volume.grpc.CallResponses.failed;
 import static dev.kelpfs.volume.grpc.CallResponses.respond;
 import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
@@ -78,10 +77,10 @@ public final class SettingsService extends VolumeServerGrpc.VolumeServerImplBase
         try {
             boolean found = store.configure(id, ReplicaPlacement.parse(request.getReplication()));
             return found ? "" : "volume " + id + " not found on disk; failed to restore mount: nothing to mount";
-        } catch (IllegalArgumentException invalid) {
-            return "replication: " + invalid.getMessage();
-        } catch (IOException failed) {
-            return "failed to change the replication of volume " + id + ": " + failed.getMessage();
+        } catch (IllegalArgumentException e) {
+            return "replication: " + e.getMessage();
+        } catch (IOException e) {
+            return "failed to change the replication of volume " + id + ": " + e.getMessage();
         } finally {
             locations.invalidate(id);
             updates.volumesChanged();

@@ -164,7 +164,7 @@ public final class VacuumRpcs {
 
     /** Sends progress messages. Confined to the compacting thread. */
     private static final class Reporter implements CompactObserver {
-        private static final OperatingSystemMXBean MACHINE = ManagementFactory.getOperatingSystemMXBean();
+        private static final OperatingSystemMXBean OS_BEAN = ManagementFactory.getOperatingSystemMXBean();
 
         private final Consumer<VacuumVolumeCompactResponse> progress;
         private final BooleanSupplier cancelled;
@@ -179,7 +179,7 @@ public final class VacuumRpcs {
         public void processed(long sourceBytes) {
             if (sourceBytes - reportedBytes <= PROGRESS_INTERVAL_BYTES) return;
             reportedBytes = sourceBytes;
-            double load = Math.max(0, MACHINE.getSystemLoadAverage()) / MACHINE.getAvailableProcessors();
+            double load = Math.max(0, OS_BEAN.getSystemLoadAverage()) / OS_BEAN.getAvailableProcessors();
             progress.accept(VacuumVolumeCompactResponse.newBuilder()
                     .setProcessedBytes(sourceBytes)
                     .setLoadAvg1M((float) load)

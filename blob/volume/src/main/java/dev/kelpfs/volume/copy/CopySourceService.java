@@ -62,15 +62,15 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
     public void volumeSyncStatus(VolumeSyncStatusRequest request, StreamObserver<VolumeSyncStatusResponse> out) {
         respond(out, () -> {
             Volume volume = mounted(request.getVolumeId());
-            VolumeStats numbers = volume.numbers();
+            VolumeStats stats = volume.stats();
             return VolumeSyncStatusResponse.newBuilder()
                     .setVolumeId(volume.id().bits())
                     .setCollection(volume.collection().text())
                     .setReplication(volume.placement().toString())
                     .setTtl(volume.ttl().toString())
-                    .setTailOffset(numbers.datBytes())
-                    .setCompactRevision(numbers.revision())
-                    .setIdxFileSize(numbers.idxBytes())
+                    .setTailOffset(stats.datBytes())
+                    .setCompactRevision(stats.revision())
+                    .setIdxFileSize(stats.idxBytes())
                     .setVersion(volume.version().number())
                     .build();
         });
@@ -84,16 +84,16 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
             // Pin the files so that both lengths are consistent; otherwise the copy could have index rows without
             // records.
             try (PinnedFiles files = volume.pinFiles().orElseThrow(() -> notFound(volume.id()))) {
-                VolumeStats numbers = volume.numbers();
+                VolumeStats stats = volume.stats();
                 return ReadVolumeFileStatusResponse.newBuilder()
                         .setVolumeId(volume.id().bits())
                         .setDatFileSize(
                                 Math.min(files.found().dat(), files.expected().dat()))
-                        .setDatFileTimestampSeconds(numbers.modifiedEpochSeconds())
+                        .setDatFileTimestampSeconds(stats.modifiedEpochSeconds())
                         .setIdxFileSize(
                                 Math.min(files.found().idx(), files.expected().idx()))
-                        .setIdxFileTimestampSeconds(numbers.modifiedEpochSeconds())
-                        .setFileCount(numbers.files())
+                        .setIdxFileTimestampSeconds(stats.modifiedEpochSeconds())
+                        .setFileCount(stats.files())
                         .setCompactionRevision(files.revision())
                         .setCollection(volume.collection().text())
                         .setDiskType(store.report(volume).diskType().tag())
@@ -122,8 +122,8 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
                         }
                         return file;
                     }));
-        } catch (StatusException busy) {
-            out.onError(busy);
+        } catch (StatusException e) {
+            out.onError(e);
         }
     }
 
@@ -172,8 +172,8 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
                         sender.from(volume);
                         return volume;
                     }));
-        } catch (StatusException busy) {
-            out.onError(busy);
+        } catch (StatusException e) {
+            out.onError(e);
         }
     }
 

@@ -112,8 +112,8 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
                             volumesChanged.run();
                         }
                     }));
-        } catch (StatusException rejected) {
-            out.onError(rejected);
+        } catch (StatusException e) {
+            out.onError(e);
         }
     }
 
@@ -138,8 +138,8 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
                         response.send(VolumeTailReceiverResponse.getDefaultInstance());
                         return volume;
                     }));
-        } catch (StatusException rejected) {
-            out.onError(rejected);
+        } catch (StatusException e) {
+            out.onError(e);
         }
     }
 
@@ -151,8 +151,8 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
     private static ServerAddress address(String text) throws StatusException {
         try {
             return ServerAddress.parse(text);
-        } catch (IllegalArgumentException invalid) {
-            throw failed(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw failed(String.valueOf(e.getMessage()));
         }
     }
 
@@ -164,8 +164,8 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
             long limit = request.getIoBytePerSecond() > 0 ? request.getIoBytePerSecond() : bytesPerSecond;
             return new VolumeCopier.CopyParameters(
                     new VolumeId(request.getVolumeId()), address(request.getSourceDataNode()), type, limit);
-        } catch (IllegalArgumentException invalid) {
-            throw failed(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw failed(String.valueOf(e.getMessage()));
         }
     }
 

@@ -94,12 +94,12 @@ public final class FileFetcher {
             Optional<Fetched> fetched = receive(source, request, target, transfer);
             complete = fetched.isPresent();
             return fetched;
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             check(transfer.cancelled);
             throw new IOException(
                     "failed to copy " + target.getFileName() + " from " + source + ": "
-                            + GrpcStatusText.of(failed.getStatus()),
-                    failed);
+                            + GrpcStatusText.of(e.getStatus()),
+                    e);
         } finally {
             if (!complete) disk.delete(target);
         }
@@ -180,9 +180,9 @@ public final class FileFetcher {
                 check(transfer.cancelled);
             }
             return sum.text();
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             throw new IOException(
-                    "failed to re-read a file from " + source + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+                    "failed to re-read a file from " + source + ": " + GrpcStatusText.of(e.getStatus()), e);
         } finally {
             call.detach(before);
             call.cancel(null);

@@ -59,8 +59,8 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
                 case FILE_CONTENT -> write(message);
                 case DATA_NOT_SET -> problem = "unknown message type";
             }
-        } catch (IOException failed) {
-            problem = String.valueOf(failed.getMessage());
+        } catch (IOException e) {
+            problem = String.valueOf(e.getMessage());
         }
         if (!problem.isEmpty()) abort();
     }
@@ -86,8 +86,8 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
         VolumeName name;
         try {
             name = new VolumeName(new CollectionName(info.getCollection()), new VolumeId(info.getVolumeId()));
-        } catch (IllegalArgumentException invalid) {
-            problem = String.valueOf(invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            problem = String.valueOf(e.getMessage());
             return Optional.empty();
         }
         if (!SUFFIX.matcher(info.getExt()).matches()) {
@@ -149,8 +149,8 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
             complete.close();
             disk.rename(staged(name), name);
             disk.syncDirectory(Objects.requireNonNull(name.toAbsolutePath().getParent()));
-        } catch (IOException failed) {
-            problem = String.valueOf(failed.getMessage());
+        } catch (IOException e) {
+            problem = String.valueOf(e.getMessage());
             abort();
         }
     }
@@ -165,8 +165,8 @@ final class FileReceiver implements StreamObserver<ReceiveFileRequest> {
         try {
             if (file != null) file.close();
             if (path != null) disk.delete(staged(path));
-        } catch (IOException failed) {
-            if (problem.isEmpty()) problem = String.valueOf(failed.getMessage());
+        } catch (IOException e) {
+            if (problem.isEmpty()) problem = String.valueOf(e.getMessage());
         }
     }
 }

@@ -128,8 +128,8 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
                         response.send(files.build());
                         return volume;
                     }));
-        } catch (StatusException rejected) {
-            out.onError(rejected);
+        } catch (StatusException e) {
+            out.onError(e);
         }
     }
 
@@ -158,8 +158,8 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
                     request.getBodyBytes(),
                     SOURCE_NAME,
                     0);
-        } catch (CorruptRecordException corrupt) {
-            throw failed("not a valid record of " + request.getBodyBytes() + " bytes: " + corrupt.getMessage());
+        } catch (CorruptRecordException e) {
+            throw failed("not a valid record of " + request.getBodyBytes() + " bytes: " + e.getMessage());
         }
         Optional<AppendResult> result = volume.records().store(key, expected, record);
         if (result.isEmpty()
@@ -187,13 +187,13 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
 
     private static VolumeDigestMessage message(Volume volume, boolean withGroups) {
         VolumeDigest digest = volume.digest();
-        VolumeStats numbers = volume.numbers();
+        VolumeStats stats = volume.stats();
         VolumeDigestMessage.Builder message = VolumeDigestMessage.newBuilder()
                 .setVolumeId(volume.id().bits())
                 .setFiles(digest.files())
                 .setHash(digest.hash())
-                .setRevision(numbers.revision())
-                .setModifiedEpochSeconds(numbers.modifiedEpochSeconds());
+                .setRevision(stats.revision())
+                .setModifiedEpochSeconds(stats.modifiedEpochSeconds());
         digest.dataHash().ifPresent(message::setDataHash);
         if (withGroups && digest.dataHash().isPresent())
             volume.groupDataHashes().forEach(message::addGroupDataHashes);

@@ -98,8 +98,8 @@ final class Savepoint {
         release();
         StringBuilder text = new StringBuilder(newLabel).append('\n');
         for (Volume volume : store.volumes()) {
-            VolumeStats numbers = volume.numbers();
-            SavedVolume now = new SavedVolume(volume.files().name(), numbers.datBytes(), numbers.idxBytes());
+            VolumeStats stats = volume.stats();
+            SavedVolume now = new SavedVolume(volume.files().name(), stats.datBytes(), stats.idxBytes());
             volumes.put(volume.id(), now);
             text.append(now.datBytes)
                     .append(' ')

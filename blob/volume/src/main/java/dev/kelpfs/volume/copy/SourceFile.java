@@ -51,21 +51,21 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
                     request.getIsEcVolume()
                             ? ofErasureCoded(store, disk, name(request.getCollection(), id), request.getExt())
                             : ofMounted(store, disk, id, request));
-        } catch (NoSuchFileException missing) {
+        } catch (NoSuchFileException e) {
             if (request.getIgnoreSourceFileNotFound() || (!request.getIsEcVolume() && request.getStopOffset() == 0))
                 return Optional.empty();
             throw volumeNotFound(
                     request.getIsEcVolume()
-                            ? "not found ec volume id " + id + ": no file " + missing.getFile()
-                            : "volume " + id + " has no file " + missing.getFile());
+                            ? "not found ec volume id " + id + ": no file " + e.getFile()
+                            : "volume " + id + " has no file " + e.getFile());
         }
     }
 
     private static VolumeName name(String collection, VolumeId id) throws StatusException {
         try {
             return new VolumeName(new CollectionName(collection), id);
-        } catch (IllegalArgumentException invalid) {
-            throw failed(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw failed(String.valueOf(e.getMessage()));
         }
     }
 
@@ -81,23 +81,23 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
                 .orElseThrow(() -> volumeNotFound("not found volume id " + id + ": unmounted concurrently"));
         boolean handedOver = false;
         try {
-            int wanted = request.getCompactionRevision();
-            if (wanted != ANY_REVISION && (wanted & REVISION_MASK) != files.revision()) {
+            int requestedRevision = request.getCompactionRevision();
+            if (requestedRevision != ANY_REVISION && (requestedRevision & REVISION_MASK) != files.revision()) {
                 throw failed("volume " + id + " is compacted: its revision is " + files.revision() + ", but "
-                        + Integer.toUnsignedString(wanted) + " was requested; restart the copy");
+                        + Integer.toUnsignedString(requestedRevision) + " was requested; restart the copy");
             }
             Optional<SourceFile> inUse = switch (request.getExt()) {
                 case ".dat" ->
                     Optional.of(new SourceFile(
                             files.dat(),
                             Math.min(files.found().dat(), files.expected().dat()),
-                            volume.numbers().modifiedEpochSeconds(),
+                            volume.stats().modifiedEpochSeconds(),
                             files));
                 case ".idx" ->
                     Optional.of(new SourceFile(
                             files.idx(),
                             Math.min(files.found().idx(), files.expected().idx()),
-                            volume.numbers().modifiedEpochSeconds(),
+                            volume.stats().modifiedEpochSeconds(),
                             files));
                 default -> Optional.empty();
             };
@@ -122,9 +122,9 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
         DiskFile file = disk.open(path, Open.READ);
         try {
             return new SourceFile(file, file.size(), disk.modifiedEpochSeconds(path), file);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             file.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -132,10 +132,10 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
     public void close() throws IOException {
         try {
             pin.close();
-        } catch (IOException failed) {
-            throw failed;
-        } catch (Exception impossible) {
-            throw new IllegalStateException("unexpected exception type from close", impossible);
+        } catch (IOException e) {
+            throw e;
+        } catch (Exception e) {
+            throw new IllegalStateException("unexpected exception type from close", e);
         }
     }
 }

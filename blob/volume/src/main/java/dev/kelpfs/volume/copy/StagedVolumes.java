@@ -101,6 +101,6 @@ public final class StagedVolumes implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        for (Staged left : new ArrayList<>(staged.values())) remove(left.volume);
+        for (Staged leftover : new ArrayList<>(staged.values())) remove(leftover.volume);
     }
 }

@@ -60,11 +60,10 @@ record TailReceiver(RpcChannels channels) {
                 changes++;
             }
             return changes;
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             throw new IOException(
-                    "failed to tail volume " + volume.id() + " on " + source + ": "
-                            + GrpcStatusText.of(failed.getStatus()),
-                    failed);
+                    "failed to tail volume " + volume.id() + " on " + source + ": " + GrpcStatusText.of(e.getStatus()),
+                    e);
         } finally {
             call.detach(before);
             call.cancel(null);

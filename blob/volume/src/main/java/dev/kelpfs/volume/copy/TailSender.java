@@ -69,7 +69,7 @@ final class TailSender {
     }
 
     private boolean sendNew() throws StatusException, IOException {
-        if (volume.numbers().datBytes() == sentEnd && volume.numbers().revision() == revision) return false;
+        if (volume.stats().datBytes() == sentEnd && volume.stats().revision() == revision) return false;
         try (AppendedRecords records = volume.records()
                 .appendedAfter(sinceEpochNanos)
                 .orElseThrow(() -> volumeNotFound("not found volume id " + volume.id() + ": unmounted concurrently"))) {

@@ -143,7 +143,7 @@ public final class VolumeBackup implements AutoCloseable {
          *
          * @param bytes number of data file bytes received so far, out of {@code totalBytes}
          */
-        void received(long bytes, long all);
+        void received(long bytes, long totalBytes);
     }
 
     /**
@@ -157,13 +157,13 @@ public final class VolumeBackup implements AutoCloseable {
             ReadVolumeFileStatusResponse status = status(source, id);
             Optional<Volume> old = store.volume(id);
             if (old.isPresent() && isEarlierStateOf(old.get(), status)) {
-                long before = old.get().numbers().datBytes();
+                long before = old.get().stats().datBytes();
                 try {
                     long added = status.getDatFileSize() - before;
                     append(old.get(), status, source, bytes -> listener.received(bytes, added));
                     return result(id, false, added);
-                } catch (CorruptRecordException mismatch) {
-                    LOG.info("falling back to a full copy of volume {}: {}", id, mismatch.getMessage());
+                } catch (CorruptRecordException e) {
+                    LOG.info("falling back to a full copy of volume {}: {}", id, e.getMessage());
                 }
             }
             VolumeCopier.CopyParameters parameters =
@@ -172,7 +172,7 @@ public final class VolumeBackup implements AutoCloseable {
                     id,
                     () -> copier.copy(
                             parameters, bytes -> listener.received(bytes, status.getDatFileSize()), () -> false));
-            return result(id, true, store.volume(id).orElseThrow().numbers().datBytes());
+            return result(id, true, store.volume(id).orElseThrow().stats().datBytes());
         } catch (StatusRuntimeException failure) {
             throw new IOException(
                     source + " failed to send volume " + id + ": " + GrpcStatusText.of(failure.getStatus()), failure);
@@ -265,12 +265,12 @@ public final class VolumeBackup implements AutoCloseable {
      * @param id the id of a backed-up volume
      * @throws IOException if the server has no volume with this id or does not respond
      */
-    public boolean isOn(ServerAddress server, VolumeId id) throws IOException {
+    public boolean isHostedOn(ServerAddress server, VolumeId id) throws IOException {
         Volume copy = store.volume(id).orElseThrow(() -> new IOException("no copy of volume " + id + " exists"));
         try {
             ReadVolumeFileStatusResponse status = status(server, id);
             boolean isVacuumed = copy.collection().text().equals(status.getCollection())
-                    && copy.numbers().revision() < status.getCompactionRevision();
+                    && copy.stats().revision() < status.getCompactionRevision();
             return isVacuumed || (isEarlierStateOf(copy, status) && hasIndexPrefix(copy, server, status));
         } catch (StatusRuntimeException failure) {
             throw new IOException(
@@ -286,7 +286,7 @@ public final class VolumeBackup implements AutoCloseable {
      */
     private boolean hasIndexPrefix(Volume copy, ServerAddress server, ReadVolumeFileStatusResponse status)
             throws IOException {
-        long bytes = copy.numbers().idxBytes();
+        long bytes = copy.stats().idxBytes();
         FileChecksum expected = new FileChecksum();
         try (DiskFile idx = disk.open(copy.files().idx(), Open.READ)) {
             for (long at = 0; at < bytes; at += PIECE_BYTES) expected.add(piece(idx, at, bytes));
@@ -322,12 +322,12 @@ public final class VolumeBackup implements AutoCloseable {
     }
 
     private static boolean isEarlierStateOf(Volume old, ReadVolumeFileStatusResponse status) {
-        VolumeStats numbers = old.numbers();
+        VolumeStats stats = old.stats();
         return old.collection().text().equals(status.getCollection())
                 && old.version().number() == status.getVersion()
-                && numbers.revision() == status.getCompactionRevision()
-                && numbers.datBytes() <= status.getDatFileSize()
-                && numbers.idxBytes() <= status.getIdxFileSize();
+                && stats.revision() == status.getCompactionRevision()
+                && stats.datBytes() <= status.getDatFileSize()
+                && stats.idxBytes() <= status.getIdxFileSize();
     }
 
     private Result result(VolumeId id, boolean complete, long copiedBytes) throws IOException {
@@ -336,7 +336,7 @@ public final class VolumeBackup implements AutoCloseable {
                 volume.files(),
                 complete,
                 copiedBytes,
-                volume.numbers().datBytes(),
+                volume.stats().datBytes(),
                 volume.digest().files());
     }
 
@@ -347,10 +347,10 @@ public final class VolumeBackup implements AutoCloseable {
      */
     private void append(Volume old, ReadVolumeFileStatusResponse status, ServerAddress source, LongConsumer progress)
             throws IOException {
-        long datBytes = old.numbers().datBytes();
-        long rows = old.numbers().idxBytes() / IndexRow.BYTES;
+        long datBytes = old.stats().datBytes();
+        long rows = old.stats().idxBytes() / IndexRow.BYTES;
         long newBytes = status.getDatFileSize() - datBytes;
-        if (newBytes == 0 && old.numbers().idxBytes() == status.getIdxFileSize()) return;
+        if (newBytes == 0 && old.stats().idxBytes() == status.getIdxFileSize()) return;
         VolumeIncrementalCopyRequest request = VolumeIncrementalCopyRequest.newBuilder()
                 .setVolumeId(old.id().bits())
                 .setSinceNs(old.records().lastAppendEpochNanos())

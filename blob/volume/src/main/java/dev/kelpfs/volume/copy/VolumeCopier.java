@@ -93,7 +93,7 @@ final class VolumeCopier {
                 if (!isFirst || !cancelled.getAsBoolean()) return copy;
                 store.delete(parameters.id, false);
                 throw new WorkCancelledException();
-            } catch (WorkCancelledException cancellation) {
+            } catch (WorkCancelledException e) {
                 throw Status.CANCELLED
                         .withDescription("copy of volume " + parameters.id + " was cancelled")
                         .asException();
@@ -112,10 +112,10 @@ final class VolumeCopier {
                     .readVolumeFileStatus(ReadVolumeFileStatusRequest.newBuilder()
                             .setVolumeId(parameters.id.bits())
                             .build());
-        } catch (StatusRuntimeException rpcFailure) {
-            throw ErrorCode.of(rpcFailure)
+        } catch (StatusRuntimeException e) {
+            throw ErrorCode.of(e)
                     .asException(Status.UNKNOWN.withDescription("cannot copy volume " + parameters.id + " from "
-                            + parameters.source + ": " + GrpcStatusText.of(rpcFailure.getStatus())));
+                            + parameters.source + ": " + GrpcStatusText.of(e.getStatus())));
         }
     }
 
@@ -130,9 +130,9 @@ final class VolumeCopier {
         try {
             name = new VolumeName(new CollectionName(status.getCollection()), parameters.id);
             type = parameters.diskType.orElseGet(() -> new DiskType(status.getDiskType()));
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             throw failed(parameters.source + " returned an invalid status for volume " + parameters.id + ": "
-                    + invalid.getMessage());
+                    + e.getMessage());
         }
         return switch (store.receive(name, type, status.getDatFileSize() + status.getIdxFileSize())) {
             case ReceiveResult.Receiving(var incoming) -> incoming;

@@ -71,12 +71,12 @@ final class WrittenFileCheck implements AutoCloseable {
         if (step == null) return;
         try {
             step.get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof IOException cause) throw cause;
-            throw new IllegalStateException("failed to verify a written file", failed.getCause());
-        } catch (InterruptedException stopping) {
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException cause) throw cause;
+            throw new IllegalStateException("failed to verify a written file", e.getCause());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while verifying a written file", stopping);
+            throw new IOException("interrupted while verifying a written file", e);
         }
     }
 
@@ -90,9 +90,9 @@ final class WrittenFileCheck implements AutoCloseable {
         while (step != null && !step.isDone()) {
             try {
                 step.get();
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 interrupted = true;
-            } catch (ExecutionException failed) {
+            } catch (ExecutionException e) {
                 break;
             }
         }

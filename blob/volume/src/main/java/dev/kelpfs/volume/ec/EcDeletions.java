@@ -90,7 +90,7 @@ final class EcDeletions {
      * Invalidates a volume's cached state, since the volume may be decoded into regular replicas before its shards are
      * mounted here again.
      */
-    void forget(VolumeId volume) {
+    void invalidate(VolumeId volume) {
         sealed.remove(volume);
     }
 

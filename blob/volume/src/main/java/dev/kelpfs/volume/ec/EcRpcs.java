@@ -123,7 +123,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
      */
     void encode(int id, String collection, ShardRatio ratio, BooleanSupplier cancelled)
             throws StatusException, IOException {
-        Volume volume = plain(id, collection);
+        Volume volume = regularVolume(id, collection);
         threads.run("kelp-encode-" + volume.id(), () -> {
             shards.encode(volume, ratio, cancelled);
             return volume;
@@ -168,8 +168,8 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
                             source);
                     return name;
                 });
-            } catch (IOException failed) {
-                throw failed(copyFailure(name, String.valueOf(failed.getMessage())));
+            } catch (IOException e) {
+                throw failed(copyFailure(name, String.valueOf(e.getMessage())));
             }
             return VolumeEcShardsCopyResponse.getDefaultInstance();
         });
@@ -217,12 +217,12 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
             if (request.getRecoverMissingIndex()) mountWithoutIndex(request.getVolumeId(), cancelled);
             if (request.getVolumeId() == 0) return VolumeEcShardsMountResponse.getDefaultInstance();
             VolumeName name = name(request.getVolumeId(), request.getCollection());
-            int wanted = ShardBits.of(request.getShardIdsList());
-            int mounted = wanted == 0 ? 0 : shards.mount(name, wanted);
+            int requested = ShardBits.of(request.getShardIdsList());
+            int mounted = requested == 0 ? 0 : shards.mount(name, requested);
             erasureCoded.changed(name.id());
             volumesChanged.run();
-            if (mounted != wanted) {
-                String missing = Arrays.toString(ShardBits.numbers(wanted & ~mounted));
+            if (mounted != requested) {
+                String missing = Arrays.toString(ShardBits.numbers(requested & ~mounted));
                 throw failed("shards " + missing + " of volume " + name.id() + " not found on this server");
             }
             return VolumeEcShardsMountResponse.getDefaultInstance();
@@ -242,9 +242,9 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
                 shards.mount(name, -1);
                 erasureCoded.changed(name.id());
                 volumesChanged.run();
-            } catch (IOException failed) {
-                if (id != 0) throw failed;
-                LOG.warn("Not serving shards of volume {}: {}", name, failed.getMessage());
+            } catch (IOException e) {
+                if (id != 0) throw e;
+                LOG.warn("Not serving shards of volume {}: {}", name, e.getMessage());
             }
         }
     }
@@ -394,19 +394,19 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         return shards.volume(volume).orElseThrow(() -> volumeNotFound("ec volume " + volume + " not found"));
     }
 
-    private Volume plain(int id, String collection) throws StatusException {
-        VolumeId wanted = new VolumeId(id);
-        Volume volume = store.volume(wanted).orElseThrow(() -> volumeNotFound("volume " + wanted + " not found"));
+    private Volume regularVolume(int id, String collection) throws StatusException {
+        VolumeId requested = new VolumeId(id);
+        Volume volume = store.volume(requested).orElseThrow(() -> volumeNotFound("volume " + requested + " not found"));
         if (volume.collection().text().equals(collection)) return volume;
-        throw failed("volume " + wanted + " belongs to collection \"" + volume.collection() + "\", but \"" + collection
-                + "\" was requested");
+        throw failed("volume " + requested + " belongs to collection \"" + volume.collection() + "\", but \""
+                + collection + "\" was requested");
     }
 
     private static VolumeName name(int id, String collection) throws StatusException {
         try {
             return new VolumeName(new CollectionName(collection), new VolumeId(id));
-        } catch (IllegalArgumentException invalidName) {
-            throw failed(String.valueOf(invalidName.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw failed(String.valueOf(e.getMessage()));
         }
     }
 

@@ -75,10 +75,9 @@ final class EcScrub {
                         IndexEntry.offset(entry),
                         key,
                         IndexEntry.bodyBytes(entry));
-            } catch (IOException broken) {
+            } catch (IOException e) {
                 counts[1]++;
-                if (details.size() < MAX_DETAILS)
-                    details.add("key " + Long.toHexString(key) + ": " + broken.getMessage());
+                if (details.size() < MAX_DETAILS) details.add("key " + Long.toHexString(key) + ": " + e.getMessage());
             }
         });
         return new Result(counts[0], counts[1], List.copyOf(details));

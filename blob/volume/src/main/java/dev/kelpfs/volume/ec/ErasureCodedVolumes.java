@@ -80,9 +80,9 @@ public final class ErasureCodedVolumes {
 
     /** Invalidates a volume's cached state after shards were added or removed. */
     void changed(VolumeId volume) {
-        locations.forget(volume);
-        deletions.forget(volume);
-        journals.forget(volume);
+        locations.invalidate(volume);
+        deletions.invalidate(volume);
+        journals.invalidate(volume);
     }
 
     /**
@@ -90,6 +90,6 @@ public final class ErasureCodedVolumes {
      * deletions while disconnected.
      */
     public void reconnected() {
-        journals.forgetAll();
+        journals.resyncAll();
     }
 }

@@ -53,8 +53,8 @@ final class IndexRecovery {
                         Optional.empty(),
                         RemoteShardFiles.from(server, name, files, 0, cancelled));
                 return;
-            } catch (IOException failed) {
-                last = failed;
+            } catch (IOException e) {
+                last = e;
             }
         }
         throw last;

@@ -50,13 +50,13 @@ final class JournalSync {
     }
 
     /** Resyncs all volumes. Called when this server may have missed deletions. */
-    void forgetAll() {
+    void resyncAll() {
         runs.clear();
-        for (EcVolume volume : store.volumes()) startComparison(volume);
+        for (EcVolume volume : store.volumes()) startSync(volume);
     }
 
     /** Makes the next read of the volume start a new sync. A sync in progress continues until it is replaced. */
-    void forget(VolumeId volume) {
+    void invalidate(VolumeId volume) {
         runs.remove(volume);
     }
 
@@ -69,37 +69,37 @@ final class JournalSync {
     /** Waits a bounded time for the volume to sync. If the other servers do not respond, the local state is used. */
     void await(EcVolume volume) throws IOException {
         try {
-            if (!startComparison(volume).await(READ_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!startSync(volume).await(READ_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)) {
                 LOG.warn("serving reads of volume {} before all servers have sent their deletions", volume.id());
             }
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while syncing deletions", stop);
+            throw new IOException("interrupted while syncing deletions", e);
         }
     }
 
     /** Starts a sync if none is running, and returns a latch that opens after its first round. */
-    private CountDownLatch startComparison(EcVolume volume) {
+    private CountDownLatch startSync(EcVolume volume) {
         CountDownLatch run = new CountDownLatch(1);
         CountDownLatch earlier = runs.putIfAbsent(volume.id(), run);
         if (earlier != null) return earlier;
-        Thread.ofVirtual().name("kelp-deletions-" + volume.id()).start(() -> compareUntilComplete(volume, run));
+        Thread.ofVirtual().name("kelp-deletions-" + volume.id()).start(() -> syncUntilComplete(volume, run));
         return run;
     }
 
-    private void compareUntilComplete(EcVolume volume, CountDownLatch run) {
+    private void syncUntilComplete(EcVolume volume, CountDownLatch run) {
         Set<ServerAddress> compared = new HashSet<>();
         Duration backoff = INITIAL_BACKOFF;
         try {
             // Later rounds get a longer timeout, since no read is waiting and a long journal may need it.
-            while (!compare(volume, compared, backoff.compareTo(READ_TIMEOUT) > 0 ? backoff : READ_TIMEOUT)) {
+            while (!syncRound(volume, compared, backoff.compareTo(READ_TIMEOUT) > 0 ? backoff : READ_TIMEOUT)) {
                 run.countDown();
                 ticker.sleep(backoff);
                 boolean isReplaced = runs.getOrDefault(volume.id(), run) != run;
                 if (isReplaced || store.volume(volume.id()).orElse(null) != volume) return;
                 backoff = Duration.ofNanos(Math.min(2 * backoff.toNanos(), MAX_BACKOFF.toNanos()));
             }
-        } catch (IOException | InterruptedException interrupted) {
+        } catch (IOException | InterruptedException e) {
             LOG.debug("deletion sync for volume {} was interrupted", volume.id());
         } finally {
             run.countDown();
@@ -112,7 +112,7 @@ final class JournalSync {
      * @param compared the servers already synced; updated by this round
      * @return true if every shard has a holder and all holders are synced
      */
-    private boolean compare(EcVolume volume, Set<ServerAddress> compared, Duration timeout) throws IOException {
+    private boolean syncRound(EcVolume volume, Set<ServerAddress> compared, Duration timeout) throws IOException {
         Map<Integer, List<ServerAddress>> holders = locations.holdersNow(volume.id());
         Set<ServerAddress> others = new LinkedHashSet<>();
         holders.values().forEach(others::addAll);

@@ -45,13 +45,13 @@ public record MasterShardLookups(
                         .lookupEcVolume(LookupEcVolumeRequest.newBuilder()
                                 .setVolumeId(volume.bits())
                                 .build())));
-            } catch (StatusRuntimeException failed) {
-                if (ErrorCode.of(failed) == ErrorCode.VOLUME_NOT_FOUND) return Optional.of(Map.of());
+            } catch (StatusRuntimeException e) {
+                if (ErrorCode.of(e) == ErrorCode.VOLUME_NOT_FOUND) return Optional.of(Map.of());
                 LOG.debug(
                         "shard lookup for volume {} on master {} failed: {}",
                         volume,
                         master,
-                        GrpcStatusText.of(failed.getStatus()));
+                        GrpcStatusText.of(e.getStatus()));
             }
         }
         return Optional.empty();
@@ -74,12 +74,12 @@ public record MasterShardLookups(
                         .flatMap(node -> node.getDiskInfosMap().values().stream())
                         .flatMap(disk -> disk.getVolumeInfosList().stream())
                         .anyMatch(plain -> plain.getId() == volume.bits());
-            } catch (StatusRuntimeException failed) {
+            } catch (StatusRuntimeException e) {
                 LOG.debug(
                         "replica lookup for volume {} on master {} failed: {}",
                         volume,
                         master,
-                        GrpcStatusText.of(failed.getStatus()));
+                        GrpcStatusText.of(e.getStatus()));
             }
         }
         return true;

@@ -51,10 +51,10 @@ final class ParallelCalls<T> implements AutoCloseable {
         DeletedElsewhereException deleted = null;
         try {
             response = call.call();
-        } catch (DeletedElsewhereException reported) {
-            deleted = reported;
-        } catch (Exception failed) {
-            failure = String.valueOf(failed.getMessage());
+        } catch (DeletedElsewhereException e) {
+            deleted = e;
+        } catch (Exception e) {
+            failure = String.valueOf(e.getMessage());
         }
         lock.lock();
         try {
@@ -74,19 +74,19 @@ final class ParallelCalls<T> implements AutoCloseable {
      * @return false on timeout, or as soon as too many calls have failed
      * @throws DeletedElsewhereException as soon as any server reports that the file was deleted
      */
-    boolean await(int wanted, Duration timeout) throws IOException {
+    boolean await(int required, Duration timeout) throws IOException {
         long remainingNanos = timeout.toNanos();
         lock.lock();
         try {
-            while (responses.size() < wanted && responses.size() + running >= wanted && remainingNanos > 0) {
+            while (responses.size() < required && responses.size() + running >= required && remainingNanos > 0) {
                 if (deletion != null) throw deletion;
                 remainingNanos = changed.awaitNanos(remainingNanos);
             }
             if (deletion != null) throw deletion;
-            return responses.size() >= wanted;
-        } catch (InterruptedException stop) {
+            return responses.size() >= required;
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while reading shards", stop);
+            throw new IOException("interrupted while reading shards", e);
         } finally {
             lock.unlock();
         }
@@ -98,9 +98,9 @@ final class ParallelCalls<T> implements AutoCloseable {
         lock.lock();
         try {
             while (running > 0 && remainingNanos > 0) remainingNanos = changed.awaitNanos(remainingNanos);
-        } catch (InterruptedException stop) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while calling other servers", stop);
+            throw new IOException("interrupted while calling other servers", e);
         } finally {
             lock.unlock();
         }

@@ -23,7 +23,7 @@ final class RemoteShardFiles {
             ServerAddress server, VolumeName name, FileFetcher files, long bytesPerSecond, BooleanSupplier cancelled) {
         FileFetcher.Transfer transfer = files.transfer(bytesPerSecond, cancelled, _ -> {});
         return (suffix, target) -> {
-            CopyFileRequest wanted = CopyFileRequest.newBuilder()
+            CopyFileRequest request = CopyFileRequest.newBuilder()
                     .setVolumeId(name.id().bits())
                     .setCollection(name.collection().text())
                     .setExt(suffix)
@@ -32,7 +32,7 @@ final class RemoteShardFiles {
                     .setStopOffset(Long.MAX_VALUE)
                     .setIgnoreSourceFileNotFound(true)
                     .build();
-            return files.fetch(server, wanted, target, transfer).isPresent();
+            return files.fetch(server, request, target, transfer).isPresent();
         };
     }
 }

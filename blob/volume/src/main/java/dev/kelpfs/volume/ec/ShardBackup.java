@@ -139,8 +139,8 @@ public final class ShardBackup implements AutoCloseable {
             try {
                 receive(server.getKey(), name, 0, Set.of(EcFileKind.INFO, EcFileKind.JOURNAL));
                 responding.put(server.getKey(), server.getValue());
-            } catch (IOException unreachable) {
-                last = unreachable;
+            } catch (IOException e) {
+                last = e;
             }
         }
         if (responding.isEmpty()) throw new IOException("failed to fetch volume " + name + " from any server", last);
@@ -158,15 +158,15 @@ public final class ShardBackup implements AutoCloseable {
         int received = 0;
         IOException last = null;
         // Fetch parity shards only if data shards are missing.
-        for (int wanted : new int[] {ratio.dataBits(), ratio.allBits() & ~ratio.dataBits()}) {
+        for (int candidateBits : new int[] {ratio.dataBits(), ratio.allBits() & ~ratio.dataBits()}) {
             for (Map.Entry<ServerAddress, Integer> server : shards.entrySet()) {
-                for (int number : ShardBits.numbers(server.getValue() & wanted & ~received)) {
+                for (int number : ShardBits.numbers(server.getValue() & candidateBits & ~received)) {
                     if (Integer.bitCount(received) == ratio.data()) break;
                     try {
                         receive(server.getKey(), name, 1 << number, Set.of());
                         received |= 1 << number;
-                    } catch (IOException unreadable) {
-                        last = unreadable;
+                    } catch (IOException e) {
+                        last = e;
                     }
                 }
             }

@@ -63,8 +63,8 @@ final class ShardCalls {
                 }
                 piece.getData().copyTo(bytes);
             }
-        } catch (StatusRuntimeException failed) {
-            throw failed("shard " + range.shard, server, failed);
+        } catch (StatusRuntimeException e) {
+            throw failed("shard " + range.shard, server, e);
         }
         if (bytes.hasRemaining()) {
             throw new IOException("short read of shard " + range.shard + " on " + server + ": " + bytes.remaining()
@@ -90,8 +90,8 @@ final class ShardCalls {
             VolumeServerGrpc.newBlockingStub(channels.to(server))
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .volumeEcBlobDelete(request);
-        } catch (StatusRuntimeException failed) {
-            throw failed("deletion", server, failed);
+        } catch (StatusRuntimeException e) {
+            throw failed("deletion", server, e);
         }
     }
 
@@ -104,8 +104,8 @@ final class ShardCalls {
                             .addVolumeIds(volume.bits())
                             .setMode(VolumeScrubMode.CHECKSUM)
                             .build());
-        } catch (StatusRuntimeException failed) {
-            throw failed("shard verification", server, failed);
+        } catch (StatusRuntimeException e) {
+            throw failed("shard verification", server, e);
         }
     }
 
@@ -114,7 +114,7 @@ final class ShardCalls {
         return Arrays.toString(ShardBits.numbers(bits));
     }
 
-    private static IOException failed(String what, ServerAddress server, StatusRuntimeException failed) {
-        return new IOException(what + " on " + server + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+    private static IOException failed(String operation, ServerAddress server, StatusRuntimeException failed) {
+        return new IOException(operation + " on " + server + ": " + GrpcStatusText.of(failed.getStatus()), failed);
     }
 }

@@ -99,11 +99,11 @@ final class ShardHealing {
             details.add("shards " + ShardCalls.text(found.unknownBits()) + " have no checksums and cannot be verified");
         int broken = 0;
         for (CorruptBlock block : found.corrupt()) {
-            String what = "shard " + block.shard() + " was corrupt between offsets " + block.offset() + " and "
+            String description = "shard " + block.shard() + " was corrupt between offsets " + block.offset() + " and "
                     + (block.offset() + block.bytes());
             boolean restored = restore(volume, check, block);
             if (!restored) broken |= 1 << block.shard();
-            details.add(what
+            details.add(description
                     + (restored
                             ? " and has been repaired"
                             : " and cannot currently be reconstructed from other shards"));
@@ -126,8 +126,8 @@ final class ShardHealing {
                     int bytes = Math.min(WINDOW_BYTES, block.bytes() - at);
                     others.read(block.shard(), block.offset() + at, content.slice(at, bytes));
                 }
-            } catch (IOException tooFew) {
-                LOG.debug("volume {}: {}", volume.id(), tooFew.getMessage());
+            } catch (IOException e) {
+                LOG.debug("volume {}: {}", volume.id(), e.getMessage());
                 return false;
             }
             if (check.replace(block, content.duplicate())) return true;
@@ -160,7 +160,7 @@ final class ShardHealing {
                 Duration backoff = Duration.ofNanos(ticker.since(startNanos).toNanos() * BACKOFF_FACTOR);
                 ticker.sleep(backoff.compareTo(MIN_CHECK_INTERVAL) > 0 ? backoff : MIN_CHECK_INTERVAL);
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -188,8 +188,8 @@ final class ShardHealing {
             for (ServerAddress holder : holders) {
                 if (!holder.http().equals(self.get())) calls.compareWithChecksums(holder, volume.id());
             }
-        } catch (IOException | RuntimeException failed) {
-            LOG.warn("Failed to repair a corrupt shard of volume {}: {}", volume.id(), failed.getMessage());
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("Failed to repair a corrupt shard of volume {}: {}", volume.id(), e.getMessage());
         }
     }
 }

@@ -70,20 +70,20 @@ public final class ShardLocations {
             this.volume = volume;
         }
 
-        private boolean isYounger(@Nullable Found entry, Duration age) {
+        private boolean isFresherThan(@Nullable Found entry, Duration age) {
             return entry != null && ticker.since(entry.atNanos).compareTo(age) < 0;
         }
 
         Map<Integer, List<ServerAddress>> holders() {
             Found now = found;
-            if (now == null || !isYounger(now, MAX_AGE)) return lookUp(REFRESH_AGE);
+            if (now == null || !isFresherThan(now, MAX_AGE)) return lookUp(REFRESH_AGE);
             refresh(REFRESH_AGE);
             return now.holders;
         }
 
         /** Starts a background lookup, unless the entry is recent enough. */
         void refresh(Duration maxAge) {
-            if (isYounger(found, maxAge) || !refreshing.compareAndSet(false, true)) return;
+            if (isFresherThan(found, maxAge) || !refreshing.compareAndSet(false, true)) return;
             Thread.ofVirtual().name("kelp-shards-of-" + volume).start(() -> {
                 try {
                     lookUp(maxAge);
@@ -96,7 +96,7 @@ public final class ShardLocations {
         /** Queries the masters synchronously, unless another thread has just done so. */
         synchronized Map<Integer, List<ServerAddress>> lookUp(Duration maxAge) {
             Found before = found;
-            if (before != null && isYounger(before, maxAge)) return before.holders;
+            if (before != null && isFresherThan(before, maxAge)) return before.holders;
             return query(before);
         }
 
@@ -108,14 +108,14 @@ public final class ShardLocations {
             long earlier = lookupsStarted.get();
             synchronized (this) {
                 Found last = found;
-                if (last != null && (last.lookup > earlier || (!last.responded && isYounger(last, MIN_INTERVAL))))
+                if (last != null && (last.lookup > earlier || (!last.responded && isFresherThan(last, MIN_INTERVAL))))
                     return last.holders;
                 return query(last);
             }
         }
 
         /** Queries the masters, unless another thread has already replaced the stale holders. */
-        synchronized Map<Integer, List<ServerAddress>> lookUpInsteadOf(Map<Integer, List<ServerAddress>> stale)
+        synchronized Map<Integer, List<ServerAddress>> lookUpIfStale(Map<Integer, List<ServerAddress>> stale)
                 throws InterruptedException {
             Found before = found;
             if (before != null && before.holders != stale) return before.holders;
@@ -153,11 +153,11 @@ public final class ShardLocations {
      *
      * @param stale the result of {@link #holders} that the read used
      */
-    Map<Integer, List<ServerAddress>> holdersInsteadOf(VolumeId volume, Map<Integer, List<ServerAddress>> stale)
+    Map<Integer, List<ServerAddress>> refreshedHolders(VolumeId volume, Map<Integer, List<ServerAddress>> stale)
             throws IOException {
         try {
-            return cache.computeIfAbsent(volume, CacheEntry::new).lookUpInsteadOf(stale);
-        } catch (InterruptedException interrupted) {
+            return cache.computeIfAbsent(volume, CacheEntry::new).lookUpIfStale(stale);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("shard lookup for volume " + volume + " was interrupted");
         }
@@ -172,7 +172,7 @@ public final class ShardLocations {
     }
 
     /** Drops the entry for a volume that this server no longer has. */
-    void forget(VolumeId volume) {
+    void invalidate(VolumeId volume) {
         cache.remove(volume);
     }
 }

@@ -57,15 +57,15 @@ final class ShardReads {
             int start = target.position();
             try {
                 if (volume.readShard(shard, offset, target)) return;
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 LOG.warn(
                         "failed to read local shard {} of volume {}; falling back to other servers: {}",
                         shard,
                         volume.id(),
-                        failed.getMessage());
+                        e.getMessage());
                 target.position(start);
             }
-            target.put(fetch(volume, keyBits, wanted(volume, shard, offset, target.remaining())));
+            target.put(fetch(volume, keyBits, shardRange(volume, shard, offset, target.remaining())));
         };
     }
 
@@ -74,7 +74,7 @@ final class ShardReads {
         return (shard, offset, target) -> {
             if (volume.readShard(shard, offset, target)) return;
             List<ServerAddress> holders = others(locations.holders(volume.id())).getOrDefault(shard, List.of());
-            target.put(readFrom(holders, wanted(volume, shard, offset, target.remaining()), 0));
+            target.put(readFrom(holders, shardRange(volume, shard, offset, target.remaining()), 0));
         };
     }
 
@@ -86,12 +86,12 @@ final class ShardReads {
     ShardSource reconstructed(EcVolume volume, long keyBits, int excludedBits) {
         return (shard, offset, target) -> {
             Map<Integer, List<ServerAddress>> holders = others(locations.holders(volume.id()));
-            target.put(
-                    rebuild(volume, keyBits, wanted(volume, shard, offset, target.remaining()), holders, excludedBits));
+            target.put(rebuild(
+                    volume, keyBits, shardRange(volume, shard, offset, target.remaining()), holders, excludedBits));
         };
     }
 
-    private static ShardRange wanted(EcVolume volume, int shard, long offset, int bytes) {
+    private static ShardRange shardRange(EcVolume volume, int shard, long offset, int bytes) {
         return new ShardRange(
                 volume.id(), shard, offset, bytes, volume.parameters().encodeEpochNanos());
     }
@@ -100,11 +100,11 @@ final class ShardReads {
         Map<Integer, List<ServerAddress>> known = locations.holders(volume.id());
         try {
             return fetch(volume, keyBits, range, others(known));
-        } catch (DeletedElsewhereException deleted) {
-            throw deleted;
-        } catch (IOException failed) {
-            LOG.info("volume {}: {}; refreshing its shard locations", volume.id(), failed.getMessage());
-            return fetch(volume, keyBits, range, others(locations.holdersInsteadOf(volume.id(), known)));
+        } catch (DeletedElsewhereException e) {
+            throw e;
+        } catch (IOException e) {
+            LOG.info("volume {}: {}; refreshing its shard locations", volume.id(), e.getMessage());
+            return fetch(volume, keyBits, range, others(locations.refreshedHolders(volume.id(), known)));
         }
     }
 
@@ -135,10 +135,10 @@ final class ShardReads {
         for (ServerAddress server : servers) {
             try {
                 return client.read(server, range, keyBits, READ_TIMEOUT);
-            } catch (DeletedElsewhereException deleted) {
-                throw deleted;
-            } catch (IOException failed) {
-                last = failed;
+            } catch (DeletedElsewhereException e) {
+                throw e;
+            } catch (IOException e) {
+                last = e;
             }
         }
         throw last;
@@ -158,12 +158,12 @@ final class ShardReads {
             for (int number = 0; number < ratio.total(); number++) {
                 if (number == range.shard() || ShardBits.has(excludedBits, number)) continue;
                 int shard = number;
-                ShardRange same =
+                ShardRange siblingRange =
                         new ShardRange(range.volume(), shard, range.offset(), range.bytes(), range.encodeEpochNanos());
                 if (ShardBits.has(volume.shardBits(), shard))
-                    calls.start(() -> new Piece(shard, readLocal(volume, same)));
+                    calls.start(() -> new Piece(shard, readLocal(volume, siblingRange)));
                 else if (holders.containsKey(shard))
-                    calls.start(() -> new Piece(shard, readFrom(holders.get(shard), same, keyBits)));
+                    calls.start(() -> new Piece(shard, readFrom(holders.get(shard), siblingRange, keyBits)));
             }
             if (!calls.await(ratio.data(), READ_TIMEOUT)) {
                 throw new IOException("reconstruction needs " + ratio.data() + " shards, but only "

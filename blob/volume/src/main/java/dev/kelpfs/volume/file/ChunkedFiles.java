@@ -49,13 +49,13 @@ final class ChunkedFiles {
      */
     Optional<OpenManifest> manifest(NeedleContent record) throws IOException {
         record.verify();
-        ManifestMemory.Share share = memory.share();
+        ManifestMemory.Reservation share = memory.newReservation();
         boolean kept = false;
         try (InputStream json = record.isGzip() ? Gzip.inflating(record.open(0)) : record.open(0)) {
             OpenManifest manifest = new OpenManifest(share.read(json), share);
             kept = true;
             return Optional.of(manifest);
-        } catch (MalformedManifestException noManifest) {
+        } catch (MalformedManifestException e) {
             return Optional.empty();
         } finally {
             if (!kept) share.close();
@@ -113,8 +113,8 @@ final class ChunkedFiles {
             }
             try {
                 local.delete(id, path);
-            } catch (HttpException failed) {
-                throw new HttpException(500, "Delete chunks error: " + id + ": " + failed.reason());
+            } catch (HttpException e) {
+                throw new HttpException(500, "Delete chunks error: " + id + ": " + e.reason());
             }
         }
         Optional<String> failure = peers.deleteAll(remoteChunks, path);

@@ -47,7 +47,7 @@ final class DiskReads {
             FoundNeedle needle,
             ByteBuf record,
             ByteBuffer target,
-            Consumer<@Nullable IOException> then) {
+            Consumer<@Nullable IOException> callback) {
         /**
          * Retries on the event loop without blocking.
          *
@@ -75,13 +75,13 @@ final class DiskReads {
             try {
                 try {
                     if (!attempt.isComplete()) return false;
-                } catch (IOException failed) {
-                    failure = failed;
+                } catch (IOException e) {
+                    failure = e;
                 }
                 IOException outcome = failure;
-                exchange.later(() -> then.accept(outcome));
-            } catch (RuntimeException | Error failed) {
-                fail(failed);
+                exchange.later(() -> callback.accept(outcome));
+            } catch (RuntimeException | Error e) {
+                fail(e);
             }
             return true;
         }
@@ -131,7 +131,7 @@ final class DiskReads {
     private static void submit(List<PendingRead> batch) {
         try {
             batch.getFirst().disk.execute(() -> batch.forEach(PendingRead::await));
-        } catch (RejectedExecutionException full) {
+        } catch (RejectedExecutionException e) {
             HttpException rejection = DiskThreadPool.busy();
             batch.forEach(read -> read.fail(rejection));
         }

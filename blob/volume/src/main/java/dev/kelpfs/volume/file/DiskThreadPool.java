@@ -23,7 +23,7 @@ record DiskThreadPool(Executor threads) {
         FutureTask<T> task = new FutureTask<>(work);
         try {
             threads.execute(task);
-        } catch (RejectedExecutionException full) {
+        } catch (RejectedExecutionException e) {
             throw busy();
         }
         boolean interrupted = false;
@@ -31,10 +31,10 @@ record DiskThreadPool(Executor threads) {
             while (true) {
                 try {
                     return task.get();
-                } catch (InterruptedException again) {
+                } catch (InterruptedException e) {
                     interrupted = true;
-                } catch (ExecutionException failed) {
-                    throw unwrapped(failed);
+                } catch (ExecutionException e) {
+                    throw unwrapped(e);
                 }
             }
         } finally {

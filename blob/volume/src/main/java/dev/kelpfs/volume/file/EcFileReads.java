@@ -57,7 +57,7 @@ final class EcFileReads {
         try {
             if (!(volume.findNow(readRequest.id().key()) instanceof ErasureCodedVolume.Lookup.Found(var needle)))
                 return false;
-            if (needle.isEmpty() || needle.recordBytes() > NeedleReads.WHOLE_RECORD_BYTES) return false;
+            if (needle.isEmpty() || needle.recordBytes() > NeedleReads.MAX_BUFFERED_RECORD_BYTES) return false;
             int bytes = (int) needle.recordBytes();
             record = exchange.allocator().directBuffer(bytes, bytes);
             ByteBuffer target = record.nioBuffer(0, bytes);
@@ -69,8 +69,8 @@ final class EcFileReads {
             record = null;
             exchange.respond(reply.get());
             return true;
-        } catch (IOException failed) {
-            LOG.debug("retrying {}: {}", readRequest.id(), failed.getMessage());
+        } catch (IOException e) {
+            LOG.debug("retrying {}: {}", readRequest.id(), e.getMessage());
             return false;
         } finally {
             if (record != null) record.release();
@@ -81,25 +81,25 @@ final class EcFileReads {
             throws InterruptedException {
         try {
             return respond(request, readRequest, volume.find(readRequest.id().key()));
-        } catch (DeletedElsewhereException deleted) {
+        } catch (DeletedElsewhereException e) {
             return deleted(readRequest, volume);
-        } catch (CorruptRecordException | CorruptDataException corrupt) {
+        } catch (CorruptRecordException | CorruptDataException e) {
             metrics.corruptRecord();
             LOG.error(
                     "{} {}: corrupt shard, reconstructing the file from other shards: {}",
                     request.method(),
                     request.rawPath(),
-                    corrupt.getMessage());
-        } catch (IOException failed) {
-            return afterFailure(request, readRequest, failed);
+                    e.getMessage());
+        } catch (IOException e) {
+            return afterFailure(request, readRequest, e);
         }
         try {
             return respond(
                     request,
                     readRequest,
                     volume.findReconstructed(readRequest.id().key()));
-        } catch (IOException failed) {
-            return afterFailure(request, readRequest, failed);
+        } catch (IOException e) {
+            return afterFailure(request, readRequest, e);
         }
     }
 
@@ -118,7 +118,7 @@ final class EcFileReads {
         if (limited) limiter.acquire(bytes, request::isAbandoned);
         // With a download limit, always stream the response, so that the reserved bytes can be released when it
         // completes.
-        int wholeBytes = limited ? 0 : NeedleReads.WHOLE_RECORD_BYTES;
+        int wholeBytes = limited ? 0 : NeedleReads.MAX_BUFFERED_RECORD_BYTES;
         return responses.respond(request, readRequest, RecordReads.open(needle, wholeBytes, INLINE, buffers, () -> {
             if (limited) limiter.release(bytes);
         }));
@@ -128,8 +128,8 @@ final class EcFileReads {
     private Response deleted(ReadRequest readRequest, ErasureCodedVolume volume) {
         try {
             volume.local().delete(readRequest.id().key().bits());
-        } catch (IOException failed) {
-            LOG.warn("failed to record the deletion of {} locally: {}", readRequest.id(), failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("failed to record the deletion of {} locally: {}", readRequest.id(), e.getMessage());
         }
         return notFound(readRequest);
     }

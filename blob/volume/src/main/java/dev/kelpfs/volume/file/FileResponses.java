@@ -85,7 +85,7 @@ final class FileResponses {
         boolean isKept = false;
         try {
             Request request = exchange.request();
-            Optional<Response> other = withoutData(request, readRequest, record);
+            Optional<Response> other = bodilessResponse(request, readRequest, record);
             if (other.isPresent()) return other;
             boolean compressed = record.isCompressed() && Gzip.hasMagic(data.nioBuffer());
             boolean inflates = compressed && !Gzip.isAcceptedBy(request);
@@ -113,7 +113,7 @@ final class FileResponses {
         boolean transferred = false;
         try {
             NeedleMetadata record = file.metadata();
-            Optional<Response> other = withoutData(request, readRequest, record);
+            Optional<Response> other = bodilessResponse(request, readRequest, record);
             if (other.isPresent()) return other.get();
             if (record.isManifest() && !readRequest.query().rawManifest()) {
                 Optional<OpenManifest> manifest = chunks.manifest(file);
@@ -176,7 +176,7 @@ final class FileResponses {
     }
 
     /** Returns a 404, 412 or 304 response if the data is not needed, otherwise empty. */
-    private Optional<Response> withoutData(Request request, ReadRequest readRequest, NeedleMetadata record) {
+    private Optional<Response> bodilessResponse(Request request, ReadRequest readRequest, NeedleMetadata record) {
         if (!record.hasCookie(readRequest.id().cookie()) || isExpired(readRequest, record)) {
             metrics.fileNotFound();
             return Optional.of(MissingFile.response(readRequest.id().volume()));

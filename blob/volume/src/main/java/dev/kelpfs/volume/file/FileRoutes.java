@@ -110,7 +110,7 @@ public final class FileRoutes {
         boolean requestsUpgrade =
                 ReplicaWriteMessage.PROTOCOL.equals(request.headers().get(HttpHeaderNames.UPGRADE))
                         && request.contentLength() == 0
-                        && whiteList.admits(request.remoteAddress().getAddress());
+                        && whiteList.allows(request.remoteAddress().getAddress());
         if (requestsUpgrade)
             exchange.upgradeToMessages(
                     ReplicaWriteMessage.PROTOCOL,
@@ -124,7 +124,7 @@ public final class FileRoutes {
      */
     private MessageHandler replicasFrom(InetAddress peer) {
         return (content, sender) -> {
-            if (whiteList.admits(peer)) replicas.handle(content, sender);
+            if (whiteList.allows(peer)) replicas.handle(content, sender);
             else replicas.deny(sender);
         };
     }

@@ -90,10 +90,10 @@ public record FileServices(
 
     /** Returns a copy for another store, with separate metrics and no authentication. */
     public FileServices withStore(Store other, VolumeMetrics separateMetrics) {
-        TokenKey none = new TokenKey("", 0, environment.clock);
+        TokenKey noKey = new TokenKey("", 0, environment.clock);
         return new FileServices(
                 new Volumes(other, volumes.ecVolumes, volumes.healing, volumes.directories),
-                new Access(WhiteList.of(List.of()), none, none),
+                new Access(WhiteList.of(List.of()), noKey, noKey),
                 limits,
                 cluster,
                 content,

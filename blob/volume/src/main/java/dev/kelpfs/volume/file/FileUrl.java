@@ -101,7 +101,7 @@ record FileUrl(String volumeText, String keyText, String extension, String name)
         int underscore = keyText.lastIndexOf('_');
         try {
             return underscore > 0 ? Long.parseLong(keyText, underscore + 1, keyText.length(), 10) : 0;
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException e) {
             return 0;
         }
     }

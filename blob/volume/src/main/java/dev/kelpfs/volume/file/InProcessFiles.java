@@ -103,9 +103,9 @@ public final class InProcessFiles {
             } finally {
                 if (limited) uploads.release(file.data.length);
             }
-        } catch (HttpException rejected) {
-            status = rejected.status();
-            throw new IOException(rejected.reason(), rejected);
+        } catch (HttpException e) {
+            status = e.status();
+            throw new IOException(e.reason(), e);
         } finally {
             metrics.finished(RequestKind.PUT, status, ticker.nanos() - startNanos);
         }
@@ -158,15 +158,15 @@ public final class InProcessFiles {
      * @param fallback handles the request if the data is not readily available locally
      */
     public void read(
-            Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> then, BlockingHandler otherwise) {
+            Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> responder, BlockingHandler fallback) {
         Optional<Volume> volume = downloads.isLimited() ? Optional.empty() : store.volume(id.volume());
         if (volume.isEmpty() || !(volume.get().find(id.key()) instanceof FindResult.Hit(var needle))) {
-            exchange.offload(otherwise);
+            exchange.offload(fallback);
             return;
         }
-        if (needle.isEmpty() || needle.recordBytes() > NeedleReads.WHOLE_RECORD_BYTES) {
+        if (needle.isEmpty() || needle.recordBytes() > NeedleReads.MAX_BUFFERED_RECORD_BYTES) {
             needle.close();
-            exchange.offload(otherwise);
+            exchange.offload(fallback);
             return;
         }
         long startNanos = ticker.nanos();
@@ -177,14 +177,14 @@ public final class InProcessFiles {
                         opened.isServable(record, id) ? plain(exchange, record, data) : Optional.empty();
                 if (plain.isEmpty()) data.release();
                 metrics.finished(RequestKind.GET, plain.isPresent() ? OK : NOT_FOUND, ticker.nanos() - startNanos);
-                plain.flatMap(then).ifPresentOrElse(exchange::respond, () -> exchange.offload(otherwise));
+                plain.flatMap(responder).ifPresentOrElse(exchange::respond, () -> exchange.offload(fallback));
             }
 
             @Override
             public void failed(IOException reason) {
                 opened.failed(id, reason);
                 metrics.finished(RequestKind.GET, INTERNAL_ERROR, ticker.nanos() - startNanos);
-                exchange.offload(otherwise);
+                exchange.offload(fallback);
             }
         });
     }
@@ -208,8 +208,8 @@ public final class InProcessFiles {
         boolean limited = downloads.isLimited();
         try {
             if (limited) downloads.acquire(bytes, () -> false);
-        } catch (HttpException busy) {
-            metrics.finished(RequestKind.GET, busy.status(), ticker.nanos() - startNanos);
+        } catch (HttpException e) {
+            metrics.finished(RequestKind.GET, e.status(), ticker.nanos() - startNanos);
             return Optional.empty();
         }
         AtomicInteger status = new AtomicInteger(NOT_FOUND);

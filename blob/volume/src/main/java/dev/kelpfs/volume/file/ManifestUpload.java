@@ -22,7 +22,7 @@ final class ManifestUpload {
      */
     static void check(NeedleUpload upload, ManifestMemory memory) {
         InputStream data = upload.file().stream();
-        try (ManifestMemory.Share share = memory.share();
+        try (ManifestMemory.Reservation share = memory.newReservation();
                 InputStream json = upload.file().head().compressed() ? Gzip.inflating(data) : data) {
             long end = 0;
             for (ChunkManifest.Chunk chunk : share.read(json).chunks()) {
@@ -33,10 +33,10 @@ final class ManifestUpload {
                 }
                 end += chunk.bytes();
             }
-        } catch (IOException noManifest) {
-            throw rejection(noManifest.getMessage() + "; omit cm=true to upload an ordinary file");
-        } catch (HttpException rejection) {
-            throw rejection.status() == BUSY ? rejection : new HttpException(400, rejection.reason());
+        } catch (IOException e) {
+            throw rejection(e.getMessage() + "; omit cm=true to upload an ordinary file");
+        } catch (HttpException e) {
+            throw e.status() == BUSY ? e : new HttpException(400, e.reason());
         }
     }
 

@@ -73,7 +73,7 @@ final class NeedleDeletes implements BlockingHandler {
 
     @Override
     public Response handle(Request request) throws InterruptedException {
-        if (!whiteList.admits(request.remoteAddress().getAddress())) return Response.of(401);
+        if (!whiteList.allows(request.remoteAddress().getAddress())) return Response.of(401);
         FileUrl url = FileUrl.of(request.path());
         FileId id = id(url);
         tokens.require(request, url);
@@ -141,10 +141,10 @@ final class NeedleDeletes implements BlockingHandler {
             throw new HttpException(400, "File Random Cookie does not match.");
         }
         boolean chunked = record.get().isManifest() && !isReplicate(request);
-        OptionalLong wholeBytes =
+        OptionalLong fileBytes =
                 chunked ? deleteChunks(request, id, path, () -> chunks.manifestOf(id)) : OptionalLong.empty();
         Deletion deletion = delete(request, volume, id, empty, peerDelete);
-        return wholeBytes.isPresent() ? new Deletion(deletion.status, wholeBytes.getAsLong()) : deletion;
+        return fileBytes.isPresent() ? new Deletion(deletion.status, fileBytes.getAsLong()) : deletion;
     }
 
     /** Deletes a file from an erasure-coded volume. The volume propagates the deletion to the other shard holders. */
@@ -165,11 +165,11 @@ final class NeedleDeletes implements BlockingHandler {
             }
             volume.delete(id.key());
             return new Deletion(202, bytes);
-        } catch (DeletedElsewhereException alreadyDeleted) {
+        } catch (DeletedElsewhereException e) {
             return Deletion.NOT_FOUND;
-        } catch (IOException failed) {
-            LOG.error("DELETE {}: {}", request.rawPath(), failed.getMessage());
-            throw new HttpException(500, "Deletion Failed: " + reasons.of(failed.getMessage()));
+        } catch (IOException e) {
+            LOG.error("DELETE {}: {}", request.rawPath(), e.getMessage());
+            throw new HttpException(500, "Deletion Failed: " + reasons.of(e.getMessage()));
         }
     }
 
@@ -193,10 +193,9 @@ final class NeedleDeletes implements BlockingHandler {
                                 delete(request, chunk, inner, new PeerDelete("/" + chunk, tokens.issue(chunk))));
                 return OptionalLong.of(manifest.sizeBytes());
             }
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new HttpException(
-                    500,
-                    "Load chunks manifest error: " + reasons.of(unreadable.getMessage()) + "; nothing was deleted");
+                    500, "Load chunks manifest error: " + reasons.of(e.getMessage()) + "; nothing was deleted");
         }
     }
 
@@ -213,13 +212,13 @@ final class NeedleDeletes implements BlockingHandler {
         VolumeId volume;
         try {
             volume = url.volume();
-        } catch (IllegalArgumentException noVolume) {
+        } catch (IllegalArgumentException e) {
             volume = NO_VOLUME;
         }
         try {
             return FileId.of(volume, url.keyText());
-        } catch (IllegalArgumentException noKey) {
-            throw new HttpException(400, "Invalid fid: " + noKey.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new HttpException(400, "Invalid fid: " + e.getMessage());
         }
     }
 
@@ -229,15 +228,15 @@ final class NeedleDeletes implements BlockingHandler {
             NeedleMetadata record = new DiskThreadPool(store.diskExecutor(volume)).call(needle::readMetadata);
             boolean expired = record.isExpired(EpochNanos.now(clock));
             return expired ? Optional.empty() : Optional.of(record);
-        } catch (CorruptRecordException corrupt) {
-            LOG.error("DELETE {}: corrupt record: {}", request.rawPath(), corrupt.getMessage());
+        } catch (CorruptRecordException e) {
+            LOG.error("DELETE {}: corrupt record: {}", request.rawPath(), e.getMessage());
             throw new HttpException(
                     500,
                     "Deletion Failed: the record is corrupt on this server, so its cookie cannot be verified;"
                             + " nothing was deleted. Run weed compact -dropUnreadable to drop a volume's corrupt records");
-        } catch (IOException failed) {
+        } catch (IOException e) {
             // A read error may be transient, so the file must not be reported as deleted.
-            LOG.error("DELETE {}: failed to read the record: {}", request.rawPath(), failed.getMessage());
+            LOG.error("DELETE {}: failed to read the record: {}", request.rawPath(), e.getMessage());
             throw new HttpException(500, "Deletion Failed: could not read the file; see the server log");
         }
     }
@@ -267,8 +266,8 @@ final class NeedleDeletes implements BlockingHandler {
                 case DeleteResult.Busy _ ->
                     throw new HttpException(503, "too many queued writes for this disk; retry shortly");
             };
-        } catch (IOException failed) {
-            throw new HttpException(500, "Deletion Failed: " + reasons.of(failed.getMessage()));
+        } catch (IOException e) {
+            throw new HttpException(500, "Deletion Failed: " + reasons.of(e.getMessage()));
         }
     }
 
@@ -285,9 +284,9 @@ final class NeedleDeletes implements BlockingHandler {
      * server.
      */
     private List<String> peers(Request request, Volume volume) {
-        int copies = volume.placement().replicaCount();
-        if (copies == 1 || isReplicate(request)) return List.of();
-        return switch (replicas.peers(volume.id(), copies)) {
+        int replicaCount = volume.placement().replicaCount();
+        if (replicaCount == 1 || isReplicate(request)) return List.of();
+        return switch (replicas.peers(volume.id(), replicaCount)) {
             case ReplicaPeers.Available(var urls) -> urls;
             case ReplicaPeers.Insufficient(var reason) -> throw new HttpException(500, "Deletion Failed: " + reason);
         };

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class NeedleReads implements EventLoopHandler {
     /** Records up to this size are held in memory while they are sent. */
-    static final int WHOLE_RECORD_BYTES = 128 << 10;
+    static final int MAX_BUFFERED_RECORD_BYTES = 128 << 10;
 
     /**
      * Replaces {@link #MAX_BUFFERED_RECORD_BYTES} as the in-memory limit when many clients are reading their responses
@@ -80,10 +80,10 @@ final class NeedleReads implements EventLoopHandler {
         FileId id;
         try {
             id = url.id();
-        } catch (IllegalArgumentException noFileId) {
+        } catch (IllegalArgumentException e) {
             throw new HttpException(
                     400,
-                    "invalid file id in path: " + noFileId.getMessage()
+                    "invalid file id in path: " + e.getMessage()
                             + "; expected a volume id, a comma, and the key and cookie in hex, such as /3,01637037d6");
         }
         ReadRequest readRequest = new ReadRequest(url, id, ReadQuery.of(request));
@@ -121,8 +121,8 @@ final class NeedleReads implements EventLoopHandler {
                     needle.close();
                     exchange.respond(responses.empty(exchange.request(), plain.readRequest()));
                 } else if (needle.recordBytes()
-                        <= (exchange.shouldStreamResponse() ? SMALL_RECORD_BYTES : WHOLE_RECORD_BYTES)) {
-                    readWhole(exchange, plain, needle);
+                        <= (exchange.shouldStreamResponse() ? SMALL_RECORD_BYTES : MAX_BUFFERED_RECORD_BYTES)) {
+                    readBuffered(exchange, plain, needle);
                 } else {
                     needle.close();
                     exchange.offload(request -> readStreamed(exchange, plain, () -> {}));
@@ -131,7 +131,7 @@ final class NeedleReads implements EventLoopHandler {
         }
     }
 
-    private void readWhole(Exchange exchange, PlainRead plain, FoundNeedle needle) {
+    private void readBuffered(Exchange exchange, PlainRead plain, FoundNeedle needle) {
         records.read(exchange, plain.volume(), needle, new RecordReads.Receiver() {
             @Override
             public void read(NeedleMetadata record, ByteBuf data) {
@@ -188,8 +188,8 @@ final class NeedleReads implements EventLoopHandler {
                     new NeedleStream(needle, disk.call(needle::readMetadata), disk, exchange.allocator(), onClose);
             transferred = true;
             return respond(exchange.request(), plain, file);
-        } catch (IOException failed) {
-            return afterFailure(exchange.request(), plain, failed);
+        } catch (IOException e) {
+            return afterFailure(exchange.request(), plain, e);
         } finally {
             if (!transferred) {
                 needle.close();
@@ -202,8 +202,8 @@ final class NeedleReads implements EventLoopHandler {
     private Response respond(Request request, PlainRead plain, NeedleContent file) throws InterruptedException {
         try {
             return responses.respond(request, plain.readRequest(), file);
-        } catch (IOException failed) {
-            return afterFailure(request, plain, failed);
+        } catch (IOException e) {
+            return afterFailure(request, plain, e);
         }
     }
 

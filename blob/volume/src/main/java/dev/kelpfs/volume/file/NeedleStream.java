@@ -76,8 +76,8 @@ final class NeedleStream implements NeedleContent {
     public byte[] peek(long from, int count) throws IOException {
         byte[] start = new byte[(int) Math.min(count, bytes() - from)];
         try (InputStream in = open(from)) {
-            int got = in.readNBytes(start, 0, start.length);
-            if (got < start.length) throw new IOException("unexpected end of data after " + got + " bytes");
+            int bytesRead = in.readNBytes(start, 0, start.length);
+            if (bytesRead < start.length) throw new IOException("unexpected end of data after " + bytesRead + " bytes");
         }
         return start;
     }

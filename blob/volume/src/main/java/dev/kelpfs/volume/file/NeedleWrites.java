@@ -96,7 +96,7 @@ final class NeedleWrites implements EventLoopHandler {
     @Override
     public void handle(Exchange exchange) throws IOException {
         Request request = exchange.request();
-        if (!whiteList.admits(request.remoteAddress().getAddress())) {
+        if (!whiteList.allows(request.remoteAddress().getAddress())) {
             exchange.respond(Response.of(401));
             return;
         }
@@ -127,8 +127,8 @@ final class NeedleWrites implements EventLoopHandler {
             url.volume();
             tokens.require(request, url);
             id = url.id();
-        } catch (IllegalArgumentException invalidFileId) {
-            throw new HttpException(400, String.valueOf(invalidFileId.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new HttpException(400, String.valueOf(e.getMessage()));
         }
         UploadFormat format = UploadFormat.of(request);
         Optional<Volume> volume = store.volume(id.volume());
@@ -173,8 +173,8 @@ final class NeedleWrites implements EventLoopHandler {
             Optional<List<String>> peers = upload.hasReplicas() ? replicas.cachedPeers(upload) : Optional.of(List.of());
             if (peers.isPresent()) appender.start(new InlineAppend(exchange, upload, peers.get()));
             else exchange.offload(_ -> store(upload));
-        } catch (IOException failed) {
-            exchange.fail(failed);
+        } catch (IOException e) {
+            exchange.fail(e);
         }
     }
 
@@ -262,9 +262,9 @@ final class NeedleWrites implements EventLoopHandler {
                     request, upload.format(), upload.query().typeRule(), body));
             check(upload);
             return prepareAndStore(upload);
-        } catch (UploadBuffers.BusyException busy) {
+        } catch (UploadBuffers.BusyException e) {
             metrics.uploadThrottled();
-            return JsonResponses.error(request, 503, String.valueOf(busy.getMessage()))
+            return JsonResponses.error(request, 503, String.valueOf(e.getMessage()))
                     .header("Retry-After", "1");
         }
     }
@@ -301,8 +301,8 @@ final class NeedleWrites implements EventLoopHandler {
                 replicas.sendAndWait(
                         upload.volume().get(), upload.id(), replicas.replicaWrite(upload), result, peers.get());
             }
-        } catch (IOException failed) {
-            throw appender.writeFailure(String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            throw appender.writeFailure(String.valueOf(e.getMessage()));
         }
         return UploadResponses.of(upload, result);
     }

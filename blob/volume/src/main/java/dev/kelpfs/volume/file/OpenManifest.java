@@ -4,7 +4,7 @@ import dev.kelpfs.core.manifest.ChunkManifest;
 import dev.kelpfs.volume.manifest.ManifestMemory;
 
 /** An in-memory manifest. Closing it releases its manifest memory reservation. */
-record OpenManifest(ChunkManifest content, ManifestMemory.Share memory) implements AutoCloseable {
+record OpenManifest(ChunkManifest content, ManifestMemory.Reservation memory) implements AutoCloseable {
     @Override
     public void close() {
         memory.close();

@@ -54,10 +54,10 @@ final class OpenRecords {
         try {
             if (volume.isPresent()) content = open(volume.get(), id, onClose);
             else if (shards.isPresent()) content = open(shards.get(), id, onClose);
-        } catch (HttpException busy) {
-            LOG.debug("{}: {}", id, busy.reason());
-        } catch (IOException failed) {
-            failed(id, failed);
+        } catch (HttpException e) {
+            LOG.debug("{}: {}", id, e.reason());
+        } catch (IOException e) {
+            failed(id, e);
         } finally {
             if (content.isEmpty()) onClose.run();
         }
@@ -75,8 +75,8 @@ final class OpenRecords {
         try {
             Optional<FoundNeedle> found = volume.find(id.key());
             return found.isPresent() ? open(found.get(), id, sameThread, onClose) : Optional.empty();
-        } catch (CorruptRecordException | CorruptDataException corrupt) {
-            failed(id, corrupt);
+        } catch (CorruptRecordException | CorruptDataException e) {
+            failed(id, e);
             Optional<FoundNeedle> rebuilt = volume.findReconstructed(id.key());
             return rebuilt.isPresent() ? open(rebuilt.get(), id, sameThread, onClose) : Optional.empty();
         }
@@ -93,7 +93,7 @@ final class OpenRecords {
             needle.close();
             return Optional.empty();
         }
-        NeedleContent file = RecordReads.open(needle, NeedleReads.WHOLE_RECORD_BYTES, disk, buffers, () -> {});
+        NeedleContent file = RecordReads.open(needle, NeedleReads.MAX_BUFFERED_RECORD_BYTES, disk, buffers, () -> {});
         boolean isOpen = false;
         try {
             if (!isServable(file.metadata(), id)) return Optional.empty();
@@ -124,7 +124,7 @@ final class OpenRecords {
         }
         try (NeedleContent file = RecordReads.open(
                 needle,
-                NeedleReads.WHOLE_RECORD_BYTES,
+                NeedleReads.MAX_BUFFERED_RECORD_BYTES,
                 new DiskThreadPool(store.diskExecutor(volume)),
                 buffers,
                 () -> {})) {

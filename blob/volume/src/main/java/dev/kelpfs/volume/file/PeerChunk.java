@@ -20,9 +20,9 @@ record PeerChunk(PeerChunks peers, FileId id, long bytes, ManifestPath path) imp
 
     @Override
     public byte[] peek(long from, int count) throws IOException, InterruptedException {
-        int wanted = (int) Math.min(count, bytes - from);
-        try (InputStream in = peers.open(id, from, wanted, bytes, path)) {
-            return in.readNBytes(wanted);
+        int length = (int) Math.min(count, bytes - from);
+        try (InputStream in = peers.open(id, from, length, bytes, path)) {
+            return in.readNBytes(length);
         }
     }
 

@@ -154,10 +154,10 @@ record PreparedFile(List<ByteBuffer> data, boolean compressed, long plainBytes, 
                 // Let other virtual threads run.
                 Thread.yield();
             }
-        } catch (IOException notGzip) {
+        } catch (IOException e) {
             throw new HttpException(
                     400,
-                    "Content-Encoding is gzip but the body is not valid gzip (" + notGzip.getMessage()
+                    "Content-Encoding is gzip but the body is not valid gzip (" + e.getMessage()
                             + "); nothing was stored; remove the header or compress the body");
         }
         return new PreparedFile(upload.data(), true, plainBytes, verifyMd5(upload, digest.digest()));

@@ -80,11 +80,11 @@ final class RecordAppender {
         AppendResult result;
         try {
             result = append.volume().tryAppend(append.record());
-        } catch (IOException failed) {
-            append.failed(writeFailure(String.valueOf(failed.getMessage())));
+        } catch (IOException e) {
+            append.failed(writeFailure(String.valueOf(e.getMessage())));
             return;
-        } catch (RuntimeException bug) {
-            append.failed(bug);
+        } catch (RuntimeException e) {
+            append.failed(e);
             return;
         }
         long elapsed = ticker.nanos() - startNanos;
@@ -112,8 +112,8 @@ final class RecordAppender {
         AppendResult result;
         try {
             result = volume.append(record, durability);
-        } catch (IOException failed) {
-            throw writeFailure(String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            throw writeFailure(String.valueOf(e.getMessage()));
         }
         metrics.localWrite(ticker.nanos() - startNanos);
         if (!isStored(result)) throw rejection(result, id);
@@ -133,8 +133,8 @@ final class RecordAppender {
             AppendResult result;
             try {
                 result = volume.tryAppend(record);
-            } catch (IOException failed) {
-                throw writeFailure(String.valueOf(failed.getMessage()));
+            } catch (IOException e) {
+                throw writeFailure(String.valueOf(e.getMessage()));
             }
             long elapsed = ticker.nanos() - startNanos;
             if (!(result instanceof AppendResult.Busy)) {

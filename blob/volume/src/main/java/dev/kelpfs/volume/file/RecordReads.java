@@ -50,9 +50,9 @@ final class RecordReads {
         boolean complete;
         try {
             complete = needle.readNow(target);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             release(needle, record);
-            receiver.failed(failed);
+            receiver.failed(e);
             return;
         }
         if (complete) {
@@ -74,9 +74,9 @@ final class RecordReads {
     private static ByteBuf buffer(Exchange exchange, FoundNeedle needle, int bytes) {
         try {
             return exchange.allocator().directBuffer(bytes, bytes);
-        } catch (OutOfMemoryError full) {
+        } catch (OutOfMemoryError e) {
             needle.close();
-            throw full;
+            throw e;
         }
     }
 
@@ -85,8 +85,8 @@ final class RecordReads {
         IOException corruption = null;
         try {
             parsed = needle.parse(target);
-        } catch (IOException corrupt) {
-            corruption = corrupt;
+        } catch (IOException e) {
+            corruption = e;
         } finally {
             needle.close();
             if (parsed == null) record.release();
@@ -103,11 +103,11 @@ final class RecordReads {
      * @param onClose runs once, when the content is closed or on failure
      */
     static NeedleContent open(
-            FoundNeedle needle, int wholeBytes, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose)
+            FoundNeedle needle, int maxBufferedBytes, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose)
             throws IOException {
         boolean isOpen = false;
         try {
-            NeedleContent content = needle.recordBytes() <= wholeBytes
+            NeedleContent content = needle.recordBytes() <= maxBufferedBytes
                     ? readFully(needle, disk, buffers, onClose)
                     : new NeedleStream(needle, disk.call(needle::readMetadata), disk, buffers, onClose);
             isOpen = true;

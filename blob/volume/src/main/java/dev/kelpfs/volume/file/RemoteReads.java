@@ -82,8 +82,8 @@ final class RemoteReads {
             try {
                 Optional<Response> intact = proxy.fetchIfSuccessful(request, server);
                 if (intact.isPresent()) return intact;
-            } catch (IOException failed) {
-                LOG.warn("failed to proxy {} {}: {}", request.method(), request.rawPath(), failed.getMessage());
+            } catch (IOException e) {
+                LOG.warn("failed to proxy {} {}: {}", request.method(), request.rawPath(), e.getMessage());
             }
         }
         return Optional.empty();
@@ -135,8 +135,8 @@ final class RemoteReads {
         for (String server : servers) {
             try {
                 return Optional.of(proxy.fetch(request, server));
-            } catch (IOException failed) {
-                LOG.warn("failed to proxy {} {}: {}", request.method(), request.rawPath(), failed.getMessage());
+            } catch (IOException e) {
+                LOG.warn("failed to proxy {} {}: {}", request.method(), request.rawPath(), e.getMessage());
                 locations.invalidate(volume);
             }
         }

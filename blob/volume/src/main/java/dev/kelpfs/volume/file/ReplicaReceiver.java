@@ -59,8 +59,8 @@ final class ReplicaReceiver implements MessageHandler {
         Write write;
         try {
             write = read(message, sender, now);
-        } catch (HttpException rejected) {
-            respond(sender, now, new ReplicaResponse(rejected.status(), rejected.reason()));
+        } catch (HttpException e) {
+            respond(sender, now, new ReplicaResponse(e.status(), e.reason()));
             return;
         }
         appender.start(write);
@@ -91,8 +91,8 @@ final class ReplicaReceiver implements MessageHandler {
                         BAD_REQUEST, "data corrupted in transit (checksum mismatch); nothing was stored");
             }
             return new Write(id, volume, record, message, sender, now);
-        } catch (IllegalArgumentException malformed) {
-            throw new HttpException(BAD_REQUEST, String.valueOf(malformed.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new HttpException(BAD_REQUEST, String.valueOf(e.getMessage()));
         }
     }
 
@@ -165,7 +165,7 @@ final class ReplicaReceiver implements MessageHandler {
             retainData();
             try {
                 sender.offload(this::appendAndRespond);
-            } catch (RejectedExecutionException stopping) {
+            } catch (RejectedExecutionException e) {
                 finish(new ReplicaResponse(UNAVAILABLE, "server is shutting down"));
             }
         }
@@ -174,8 +174,8 @@ final class ReplicaReceiver implements MessageHandler {
             if (!isSenderConnected()) return;
             try {
                 stored(appender.append(volume, id, record, Durability.PROCESS_DEATH));
-            } catch (RuntimeException failed) {
-                failed(failed);
+            } catch (RuntimeException e) {
+                failed(e);
             }
         }
 

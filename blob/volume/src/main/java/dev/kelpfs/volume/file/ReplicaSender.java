@@ -149,18 +149,18 @@ final class ReplicaSender {
      * Builds the replica write from the metadata of the identical record that is already stored. If the key has since
      * been overwritten, the newer write replicates its own record, and this upload is sent unchanged.
      */
-    private ReplicaWrite storedWrite(Volume volume, FileId id, ReplicaWrite fresh) throws IOException {
-        if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return fresh;
+    private ReplicaWrite storedWrite(Volume volume, FileId id, ReplicaWrite incoming) throws IOException {
+        if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return incoming;
         try (needle) {
             NeedleMetadata record = new DiskThreadPool(store.diskExecutor(volume)).call(needle::readMetadata);
-            if (!NeedleChecksum.matches(record.checksum(), fresh.checksum())) return fresh;
+            if (!NeedleChecksum.matches(record.checksum(), incoming.checksum())) return incoming;
             ByteBuffer metadata = record.pairs();
             byte[] json = new byte[metadata.remaining()];
             metadata.get(json);
             return new ReplicaWrite(
-                    fresh.rawPath(),
-                    fresh.data(),
-                    fresh.checksum(),
+                    incoming.rawPath(),
+                    incoming.data(),
+                    incoming.checksum(),
                     record.isCompressed(),
                     record.isManifest(),
                     record.name(),
@@ -168,8 +168,8 @@ final class ReplicaSender {
                     UserMetadata.decode(json),
                     record.lastModifiedEpochSeconds(),
                     record.ttl(),
-                    fresh.fsync(),
-                    fresh.token());
+                    incoming.fsync(),
+                    incoming.token());
         }
     }
 }

@@ -32,7 +32,7 @@ record TokenVerifier(TokenKey key) {
 
     /** Verifies a token that did not arrive in an HTTP request. */
     void require(String token, FileUrl url) {
-        if (key.admits(token, url.tokenSubject(), url.delta())) return;
+        if (key.accepts(token, url.tokenSubject(), url.delta())) return;
         throw new HttpException(401, token.isEmpty() ? MISSING : INVALID);
     }
 

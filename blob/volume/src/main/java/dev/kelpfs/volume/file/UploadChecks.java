@@ -94,7 +94,7 @@ final class UploadChecks {
     private static boolean isPlacement(String text, ReplicaPlacement placement) {
         try {
             return ReplicaPlacement.parse(text).equals(placement);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }

@@ -68,7 +68,7 @@ record UploadQuery(
             long seconds = Long.parseLong(text);
             if (seconds > 0 && seconds <= LOW_40_BITS) return seconds;
             if (replicate) return Math.max(0, seconds) & LOW_40_BITS;
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             if (replicate) return 0;
         }
         throw new HttpException(
@@ -87,9 +87,9 @@ record UploadQuery(
         if (text.isEmpty()) return Ttl.NONE;
         try {
             return Ttl.parse(text);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             if (replicate) return Ttl.NONE;
-            throw new HttpException(400, malformed.getMessage() + "; nothing was stored");
+            throw new HttpException(400, e.getMessage() + "; nothing was stored");
         }
     }
 }

@@ -36,11 +36,11 @@ final class UploadResponses {
     static Response stored(NeedleUpload upload, int checksum) {
         String etag = NeedleChecksum.etag(checksum);
         JsonObject json = new JsonObject()
-                .putIfAny("name", upload.record().name())
+                .putIfPresent("name", upload.record().name())
                 .put("size", upload.prepared().plainBytes())
-                .putIfAny("eTag", etag)
-                .putIfAny("mime", upload.record().mime())
-                .putIfAny("contentMd5", upload.prepared().md5());
+                .putIfPresent("eTag", etag)
+                .putIfPresent("mime", upload.record().mime())
+                .putIfPresent("contentMd5", upload.prepared().md5());
         return tagged(JsonResponses.of(upload.request(), 201, json), etag, upload);
     }
 

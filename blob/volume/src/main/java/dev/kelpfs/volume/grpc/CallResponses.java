@@ -1,6 +1,6 @@
 package dev.kelpfs.volume.grpc;
 
-import dev.kelpfs.rpc.ClientGoneException;
+import dev.kelpfs.rpc.ClientDisconnectedException;
 import dev.kelpfs.rpc.ErrorCode;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -55,18 +55,17 @@ public final class CallResponses {
         try {
             work.call();
             return Optional.empty();
-        } catch (StatusException rejected) {
-            return Optional.of(rejected);
-        } catch (ClientGoneException gone) {
-            return Optional.of(
-                    Status.CANCELLED.withDescription(gone.getMessage()).asException());
-        } catch (IOException disk) {
-            LOG.error("gRPC call failed with an I/O error: {}", disk.getMessage());
+        } catch (StatusException e) {
+            return Optional.of(e);
+        } catch (ClientDisconnectedException e) {
+            return Optional.of(Status.CANCELLED.withDescription(e.getMessage()).asException());
+        } catch (IOException e) {
+            LOG.error("gRPC call failed with an I/O error: {}", e.getMessage());
             // If a call to another server caused the failure, propagate that call's error code.
             return Optional.of(
-                    ErrorCode.of(disk).asException(Status.UNKNOWN.withDescription(String.valueOf(disk.getMessage()))));
-        } catch (Exception bug) {
-            LOG.error("gRPC call failed", bug);
+                    ErrorCode.of(e).asException(Status.UNKNOWN.withDescription(String.valueOf(e.getMessage()))));
+        } catch (Exception e) {
+            LOG.error("gRPC call failed", e);
             return Optional.of(Status.INTERNAL
                     .withDescription("internal error; see the server log for details")
                     .asException());

@@ -49,12 +49,12 @@ public final class LongTaskThreads {
             while (true) {
                 try {
                     return task.get();
-                } catch (InterruptedException deferred) {
+                } catch (InterruptedException e) {
                     interrupted = true;
-                } catch (ExecutionException failed) {
-                    if (failed.getCause() instanceof IOException disk) throw disk;
-                    if (failed.getCause() instanceof StatusException rejected) throw rejected;
-                    throw new IllegalStateException(threadName + " failed with an unexpected error", failed.getCause());
+                } catch (ExecutionException e) {
+                    if (e.getCause() instanceof IOException disk) throw disk;
+                    if (e.getCause() instanceof StatusException rejected) throw rejected;
+                    throw new IllegalStateException(threadName + " failed with an unexpected error", e.getCause());
                 }
             }
         } finally {
@@ -89,9 +89,9 @@ public final class LongTaskThreads {
     private void launch(String threadName, Runnable task) {
         try {
             Thread.ofPlatform().name(threadName).daemon().start(task);
-        } catch (OutOfMemoryError noThread) {
+        } catch (OutOfMemoryError e) {
             threads.release();
-            throw noThread;
+            throw e;
         }
     }
 }

@@ -176,7 +176,7 @@ public final class HeartbeatLoop implements AutoCloseable {
             if (!finished.await(DEREGISTER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("deregistration from the master timed out after {} s", DEREGISTER_TIMEOUT.toSeconds());
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -323,7 +323,7 @@ public final class HeartbeatLoop implements AutoCloseable {
             while (!stopping && newLeader.isEmpty() && remainingNanos > 0)
                 remainingNanos = wakeup.awaitNanos(remainingNanos);
             return !stopping;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             return false;
         } finally {
             lock.unlock();

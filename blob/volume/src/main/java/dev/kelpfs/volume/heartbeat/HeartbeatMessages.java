@@ -22,7 +22,7 @@ public final class HeartbeatMessages {
     private HeartbeatMessages() {}
 
     public static NodeSnapshot of(NodeIdentity node, StoreReport store) {
-        Heartbeat.Builder head = node.full()
+        Heartbeat.Builder head = node.fullBuilder()
                 .setMaxFileKey(store.maxKey())
                 .setHasNoEcShards(store.shards().isEmpty());
         Map<String, DiskTypeTotals> types = new LinkedHashMap<>();

@@ -130,15 +130,15 @@ final class HeartbeatStream {
     /** Runs the stream until it ends. Must be called only once. */
     Ended run(Runnable onAccepted) {
         StreamObserver<Heartbeat> out = SeaweedGrpc.newStub(channels.to(address))
-                .withInterceptors(KelpPeerHeader.announced())
+                .withInterceptors(KelpPeerHeader.announcer())
                 .sendHeartbeat(new ResponseObserver());
         Ended ended;
         try {
             ended = run(out, onAccepted);
-        } catch (RuntimeException bug) {
+        } catch (RuntimeException e) {
             // Reconnect even after an unexpected exception, because the server must not stop sending heartbeats.
-            LOG.error("heartbeat stream to master {} failed", address, bug);
-            ended = new Ended.Lost("internal error on this server: " + bug.getMessage());
+            LOG.error("heartbeat stream to master {} failed", address, e);
+            ended = new Ended.Lost("internal error on this server: " + e.getMessage());
         }
         switch (ended) {
             case Ended.Stopped _ -> deregister(out);
@@ -161,7 +161,7 @@ final class HeartbeatStream {
                 if (event == null) {
                     if (!accepted) {
                         // The master's host may be down, so do not reuse the connection.
-                        channels.forget(address);
+                        channels.evict(address);
                         return new Ended.NoResponse(responseTimeout);
                     }
                     sendVolumes(out);
@@ -177,9 +177,9 @@ final class HeartbeatStream {
                     nextHeartbeatNanos = ticker.nanos() + HEARTBEAT_INTERVAL.toNanos();
                 }
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             return new Ended.Stopped();
-        } catch (IllegalStateException alreadyEnded) {
+        } catch (IllegalStateException e) {
             return new Ended.Lost("stream closed while sending a heartbeat");
         }
     }
@@ -205,8 +205,8 @@ final class HeartbeatStream {
             ServerAddress leader;
             try {
                 leader = ServerAddress.parse(response.getLeader());
-            } catch (IllegalArgumentException invalidAddress) {
-                return new Ended.Lost("invalid leader address in response: " + invalidAddress.getMessage());
+            } catch (IllegalArgumentException e) {
+                return new Ended.Lost("invalid leader address in response: " + e.getMessage());
             }
             if (!leader.isSameServer(address)) return new Ended.Redirected(leader);
         }
@@ -262,9 +262,9 @@ final class HeartbeatStream {
                     && !(events.poll(remainingNanos, TimeUnit.NANOSECONDS) instanceof Event.StreamEnded)) {
                 remainingNanos = deadline - ticker.nanos();
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IllegalStateException alreadyEnded) {
+        } catch (IllegalStateException e) {
             // The connection is already gone, so there is no way to deregister.
             return;
         }

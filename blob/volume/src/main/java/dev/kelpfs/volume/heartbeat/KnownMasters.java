@@ -63,8 +63,8 @@ public final class KnownMasters {
                     cluster = line.substring(CLUSTER.length()).strip();
                 else if (!line.isBlank()) masters.add(ServerAddress.parse(line.strip()));
             }
-        } catch (IOException | IllegalArgumentException unreadable) {
-            LOG.warn("cannot read {}; using only the masters from the command line: {}", file, unreadable.getMessage());
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn("cannot read {}; using only the masters from the command line: {}", file, e.getMessage());
             return Content.EMPTY;
         }
         return new Content(cluster, masters);
@@ -99,8 +99,8 @@ public final class KnownMasters {
             }
             disk.rename(temporary, file);
             disk.syncDirectory(Objects.requireNonNull(file.getParent()));
-        } catch (IOException failed) {
-            LOG.warn("Failed to write the master list to {}: {}", file, failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("Failed to write the master list to {}: {}", file, e.getMessage());
         }
     }
 }

@@ -151,7 +151,8 @@ final class LeaderWatcher implements AutoCloseable {
         try {
             String reason = foreignClusterReason(master);
             // This master was not known before, so start watching it to learn its cluster id.
-            if (!reason.isEmpty() && learn(List.of(master))) LOG.info("Querying the cluster id of master {}", master);
+            if (!reason.isEmpty() && addMasters(List.of(master)))
+                LOG.info("Querying the cluster id of master {}", master);
             return reason;
         } finally {
             lock.unlock();
@@ -198,8 +199,8 @@ final class LeaderWatcher implements AutoCloseable {
                     failures = 0;
                 }
                 lost(master, false);
-            } catch (StatusRuntimeException ended) {
-                isSeaweed = ended.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+            } catch (StatusRuntimeException e) {
+                isSeaweed = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
                 lost(master, isSeaweed);
             } finally {
                 context.detach(before);
@@ -208,7 +209,7 @@ final class LeaderWatcher implements AutoCloseable {
                 TimeUnit.NANOSECONDS.sleep(
                         (isSeaweed ? SEAWEED_RETRY_INTERVAL : backoffAfter(failures++, isWatchingOwnCluster()))
                                 .toNanos());
-            } catch (InterruptedException closed) {
+            } catch (InterruptedException e) {
                 return;
             }
         }
@@ -268,8 +269,8 @@ final class LeaderWatcher implements AutoCloseable {
             for (String member : view.getMembersList()) members.add(ServerAddress.parse(member));
             leader = address(view.getLeader());
             self = address(view.getSelf());
-        } catch (IllegalArgumentException invalidAddress) {
-            LOG.warn("A master reported an invalid master address: {}", invalidAddress.getMessage());
+        } catch (IllegalArgumentException e) {
+            LOG.warn("A master reported an invalid master address: {}", e.getMessage());
             return;
         }
         boolean follows;
@@ -282,7 +283,7 @@ final class LeaderWatcher implements AutoCloseable {
             follows = own || !affinity.isBound() || followsOtherCluster(leader, members, view);
             if (follows) {
                 affinity = affinity.masterResponded(view.getClusterId(), ticker.nanos());
-                changed = learn(members) || !own;
+                changed = addMasters(members) || !own;
                 if (view.getTerm() < term) leader = Optional.empty();
                 else term = view.getTerm();
             }
@@ -361,7 +362,7 @@ final class LeaderWatcher implements AutoCloseable {
     }
 
     @GuardedBy("lock")
-    private boolean learn(List<ServerAddress> learned) {
+    private boolean addMasters(List<ServerAddress> learned) {
         boolean added = false;
         for (ServerAddress master : learned) {
             if (masters.size() >= MAX_MASTERS || masters.putIfAbsent(master.http(), master) != null) continue;

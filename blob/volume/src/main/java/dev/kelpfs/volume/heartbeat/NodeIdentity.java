@@ -12,7 +12,7 @@ public record NodeIdentity(
         String host, int port, int grpcPort, String publicUrl, String nodeId, String dataCenter, String rack) {
 
     /** Starts a delta message for volumes added or removed between full heartbeats. */
-    Heartbeat.Builder brief() {
+    Heartbeat.Builder deltaBuilder() {
         return Heartbeat.newBuilder()
                 .setIp(host)
                 .setPort(port)
@@ -21,8 +21,8 @@ public record NodeIdentity(
     }
 
     /** Starts a full heartbeat, without volumes. */
-    Heartbeat.Builder full() {
-        return brief().setGrpcPort(grpcPort).setPublicUrl(publicUrl).setId(nodeId);
+    Heartbeat.Builder fullBuilder() {
+        return deltaBuilder().setGrpcPort(grpcPort).setPublicUrl(publicUrl).setId(nodeId);
     }
 
     /**
@@ -30,6 +30,6 @@ public record NodeIdentity(
      * from a node that lost its volumes.
      */
     Heartbeat deregistration() {
-        return brief().setPublicUrl(publicUrl).setHasNoVolumes(true).build();
+        return deltaBuilder().setPublicUrl(publicUrl).setHasNoVolumes(true).build();
     }
 }

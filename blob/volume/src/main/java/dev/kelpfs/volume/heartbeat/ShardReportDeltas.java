@@ -41,10 +41,10 @@ record ShardReportDeltas(Map<ShardGroupKey, VolumeEcShardInformationMessage> ann
     /** Builds the message for shards added or removed since the last message. */
     Step delta(NodeIdentity node, NodeSnapshot now) {
         ShardReportDeltas next = of(now);
-        Heartbeat.Builder message = node.brief();
-        next.announced.forEach((key, shards) ->
-                only(shards, shards.getEcIndexBits() & ~bits(announced, key)).ifPresent(message::addNewEcShards));
-        announced.forEach((key, shards) -> only(shards, shards.getEcIndexBits() & ~bits(next.announced, key))
+        Heartbeat.Builder message = node.deltaBuilder();
+        next.announced.forEach((key, shards) -> subsetOf(shards, shards.getEcIndexBits() & ~bits(announced, key))
+                .ifPresent(message::addNewEcShards));
+        announced.forEach((key, shards) -> subsetOf(shards, shards.getEcIndexBits() & ~bits(next.announced, key))
                 .ifPresent(message::addDeletedEcShards));
         boolean changed = message.getNewEcShardsCount() + message.getDeletedEcShardsCount() > 0;
         return new Step(changed ? Optional.of(message.build()) : Optional.empty(), next);
@@ -56,7 +56,8 @@ record ShardReportDeltas(Map<ShardGroupKey, VolumeEcShardInformationMessage> ann
     }
 
     /** Returns the message restricted to the given shards, or empty if there are none. */
-    private static Optional<VolumeEcShardInformationMessage> only(VolumeEcShardInformationMessage shards, int bits) {
+    private static Optional<VolumeEcShardInformationMessage> subsetOf(
+            VolumeEcShardInformationMessage shards, int bits) {
         if (bits == 0) return Optional.empty();
         VolumeEcShardInformationMessage.Builder subset =
                 shards.toBuilder().setEcIndexBits(bits).clearShardSizes();

@@ -68,11 +68,11 @@ record VolumeReportDeltas(
     Delta delta(NodeIdentity node, NodeSnapshot now) {
         List<VolumeShortInformationMessage> added = new ArrayList<>();
         for (ReportedVolume volume : now.volumes()) {
-            if (!announced.containsKey(volume.id())) added.add(brief(volume.message()));
+            if (!announced.containsKey(volume.id())) added.add(toShortMessage(volume.message()));
         }
         List<VolumeShortInformationMessage> removedVolumes = removed(now);
         if (added.isEmpty() && removedVolumes.isEmpty()) return new Delta(Optional.empty(), this);
-        Heartbeat message = node.brief()
+        Heartbeat message = node.deltaBuilder()
                 .addAllNewVolumes(added)
                 .addAllDeletedVolumes(removedVolumes)
                 .build();
@@ -93,7 +93,7 @@ record VolumeReportDeltas(
         if (removedVolumes.isEmpty()) return List.of();
         Set<Integer> unserved = now.unserved();
         return removedVolumes.values().stream()
-                .map(VolumeReportDeltas::brief)
+                .map(VolumeReportDeltas::toShortMessage)
                 .map(volume -> unserved.contains(volume.getId())
                         ? volume.toBuilder().clearVersion().build()
                         : volume)
@@ -106,7 +106,7 @@ record VolumeReportDeltas(
         return Map.copyOf(byId);
     }
 
-    private static VolumeShortInformationMessage brief(VolumeInformationMessage volume) {
+    private static VolumeShortInformationMessage toShortMessage(VolumeInformationMessage volume) {
         return VolumeShortInformationMessage.newBuilder()
                 .setId(volume.getId())
                 .setCollection(volume.getCollection())

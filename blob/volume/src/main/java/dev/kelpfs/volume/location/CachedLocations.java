@@ -110,8 +110,8 @@ public final class CachedLocations implements ReplicaLocator {
                 new LocationResult.Unknown("internal error during volume lookup; see this server's log");
         try {
             result = cacheResult(volume, source.lookup(volume), lookup);
-        } catch (RuntimeException bug) {
-            LOG.error("lookup of volume {} failed", volume, bug);
+        } catch (RuntimeException e) {
+            LOG.error("lookup of volume {} failed", volume, e);
         } finally {
             lookups.remove(volume, lookup);
             lookup.complete(result);

@@ -50,10 +50,10 @@ public record MasterLookups(
             if (!remaining.isPositive()) break;
             try {
                 return lookup(master, volume, remaining.compareTo(MASTER_TIMEOUT) < 0 ? remaining : MASTER_TIMEOUT);
-            } catch (StatusRuntimeException failed) {
-                reason = "master " + master + ": " + GrpcStatusText.of(failed.getStatus());
-            } catch (IllegalArgumentException invalidAddress) {
-                reason = "master " + master + " returned an invalid address: " + invalidAddress.getMessage();
+            } catch (StatusRuntimeException e) {
+                reason = "master " + master + ": " + GrpcStatusText.of(e.getStatus());
+            } catch (IllegalArgumentException e) {
+                reason = "master " + master + " returned an invalid address: " + e.getMessage();
             }
         }
         return new LocationResult.Unknown(reason);

@@ -22,15 +22,15 @@ public final class ManifestMemory {
     }
 
     /** Returns a new, empty reservation for one manifest. */
-    public Share share() {
-        return new Share();
+    public Reservation newReservation() {
+        return new Reservation();
     }
 
     /** The memory reserved for one manifest, released on close. Not thread-safe. */
-    public final class Share implements AutoCloseable {
+    public final class Reservation implements AutoCloseable {
         private long bytes;
 
-        private Share() {}
+        private Reservation() {}
 
         /**
          * Reads a manifest and reserves its memory. Keep this reservation open while the manifest is in use.
@@ -41,8 +41,8 @@ public final class ManifestMemory {
         public ChunkManifest read(InputStream json) throws IOException {
             try {
                 return ManifestReader.read(json, this::reserve);
-            } catch (ManifestTooLargeException tooLarge) {
-                throw new HttpException(500, String.valueOf(tooLarge.getMessage()));
+            } catch (ManifestTooLargeException e) {
+                throw new HttpException(500, String.valueOf(e.getMessage()));
             }
         }
 

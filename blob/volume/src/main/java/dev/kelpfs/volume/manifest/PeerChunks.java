@@ -105,8 +105,8 @@ public final class PeerChunks implements AutoCloseable {
                 response.body().close();
                 reason = "Read chunk needle error: [" + response.statusCode() + "] " + url(holder, chunk)
                         + (succeeded ? " returned " + contentLength + " bytes, expected " + count : "");
-            } catch (IOException unreachable) {
-                reason = "Read chunk needle error: " + url(holder, chunk) + ": " + unreachable;
+            } catch (IOException e) {
+                reason = "Read chunk needle error: " + url(holder, chunk) + ": " + e;
             }
         }
         locations.invalidate(chunk.volume());
@@ -131,7 +131,7 @@ public final class PeerChunks implements AutoCloseable {
                     }
                     delete(chunk, path).ifPresent(reason -> failure.set(Optional.of(reason)));
                 }
-            } catch (InterruptedException stopped) {
+            } catch (InterruptedException e) {
                 failure.set(Optional.of("server is shutting down"));
             }
         };
@@ -155,8 +155,8 @@ public final class PeerChunks implements AutoCloseable {
                 int status = response.statusCode();
                 if ((status >= OK && status < MULTIPLE_CHOICES) || status == NOT_FOUND) return Optional.empty();
                 reason = "[" + status + "] " + url(holder, chunk) + ": " + response.body();
-            } catch (IOException unreachable) {
-                reason = url(holder, chunk) + ": " + unreachable;
+            } catch (IOException e) {
+                reason = url(holder, chunk) + ": " + e;
             }
         }
         locations.invalidate(chunk.volume());

@@ -63,9 +63,9 @@ final class StallDetectingStream extends FilterInputStream {
                     return;
                 }
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException alreadyBroken) {
+        } catch (IOException e) {
             // Ignore the failure; the reading thread gets its own error.
             return;
         }

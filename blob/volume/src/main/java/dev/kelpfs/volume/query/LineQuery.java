@@ -40,7 +40,7 @@ final class LineQuery {
             JsonNode object;
             try {
                 object = JSON.readTree(line);
-            } catch (JacksonException invalidJson) {
+            } catch (JacksonException e) {
                 return;
             }
             if (object.isObject() && matches(object)) append(object, result);
@@ -75,7 +75,7 @@ final class LineQuery {
         if (value.isNumber()) {
             try {
                 return compare(operand, value.decimalValue().compareTo(new BigDecimal(filter.getValue())));
-            } catch (NumberFormatException notANumber) {
+            } catch (NumberFormatException e) {
                 return false;
             }
         }

@@ -86,8 +86,8 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
     private void run(String name, StreamObserver<?> out, Callable<?> work) {
         try {
             threads.start(name, () -> complete(out, work));
-        } catch (StatusException busy) {
-            out.onError(busy);
+        } catch (StatusException e) {
+            out.onError(e);
         }
     }
 
@@ -129,8 +129,8 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
         FileId id;
         try {
             id = FileId.parse(text);
-        } catch (IllegalArgumentException invalid) {
-            throw failed("\"" + text + "\" is not a valid file id: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw failed("\"" + text + "\" is not a valid file id: " + e.getMessage());
         }
         if (!(mounted(id.volume()).find(id.key()) instanceof FindResult.Hit hit))
             throw failed("file " + text + " was not found");

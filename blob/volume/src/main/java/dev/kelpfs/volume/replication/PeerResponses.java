@@ -68,7 +68,7 @@ final class PeerResponses {
         try {
             JsonNode json = JSON.readTree(response.body());
             return json.isObject() ? json : null;
-        } catch (JacksonException invalidJson) {
+        } catch (JacksonException e) {
             return null;
         }
     }

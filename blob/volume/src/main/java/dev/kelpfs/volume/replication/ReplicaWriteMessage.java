@@ -89,8 +89,8 @@ public final class ReplicaWriteMessage {
                     ttl,
                     false,
                     token);
-        } catch (IndexOutOfBoundsException truncated) {
-            throw new IllegalArgumentException("truncated replica write message", truncated);
+        } catch (IndexOutOfBoundsException e) {
+            throw new IllegalArgumentException("truncated replica write message", e);
         }
     }
 

@@ -208,10 +208,10 @@ public final class Replicator {
 
     private void send(
             Operation operation,
-            List<PeerRequest> all,
+            List<PeerRequest> peerRequests,
             Function<PeerOutcome.Responded, String> error,
             ReplicaAcks acks) {
-        for (PeerRequest request : all) {
+        for (PeerRequest request : peerRequests) {
             client.send(request, outcome -> acks.add(resultOf(request.peer(), outcome, operation, error)));
         }
     }

@@ -116,8 +116,8 @@ public final class BackgroundScrub implements AutoCloseable {
                     scrubbed.problems(),
                     scrubbed.details().getFirst());
             healing.heal(volume, scrubbed.corruptKeys());
-        } catch (IOException unreadable) {
-            LOG.error("failed to scrub {}: {}", volume, unreadable.getMessage());
+        } catch (IOException e) {
+            LOG.error("failed to scrub {}: {}", volume, e.getMessage());
         }
     }
 

@@ -62,9 +62,9 @@ public final class DataHashCompletion implements AutoCloseable {
     private void complete(Volume volume) {
         try {
             DataHashScan.complete(volume, rate);
-        } catch (IOException | RuntimeException unreadable) {
+        } catch (IOException | RuntimeException e) {
             // Log at debug level only: the scrub reports corruption, and the next round retries.
-            LOG.debug("checksum scan of {} is incomplete: {}", volume, unreadable.getMessage());
+            LOG.debug("checksum scan of {} is incomplete: {}", volume, e.getMessage());
         }
     }
 

@@ -103,7 +103,7 @@ public final class RecordHealing implements AutoCloseable {
                             .add(record.keyBits);
                 byVolume.forEach((id, keys) -> store.volume(id).ifPresent(volume -> heal(volume, keys)));
             }
-        } catch (InterruptedException closed) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -122,14 +122,14 @@ public final class RecordHealing implements AutoCloseable {
             if (holder.url().equals(self.get())) continue;
             try {
                 healFrom(holder.address(), volume, remaining);
-            } catch (StatusRuntimeException failed) {
+            } catch (StatusRuntimeException e) {
                 LOG.warn(
                         "{}: failed to read the replica on {}: {}",
                         volume,
                         holder.url(),
-                        GrpcStatusText.of(failed.getStatus()));
-            } catch (IOException failed) {
-                LOG.warn("{}: failed to repair corrupt records from {}: {}", volume, holder.url(), failed.getMessage());
+                        GrpcStatusText.of(e.getStatus()));
+            } catch (IOException e) {
+                LOG.warn("{}: failed to repair corrupt records from {}: {}", volume, holder.url(), e.getMessage());
             }
         }
         int healed = new HashSet<>(keys).size() - remaining.size();

@@ -33,20 +33,20 @@ final class StatusJson {
                         "Volumes",
                         JsonText.arrayOrNull(
                                 store.volumes().stream().map(StatusJson::volume).toList()))
-                .putIfAny("RefusedMaster", rejection)
+                .putIfPresent("RefusedMaster", rejection)
                 .toString();
     }
 
     private static String disk(DirectoryReport directory) {
         JsonObject disk = new JsonObject()
-                .putIfAny("dir", directory.path().toString())
-                .putIfAny("all", directory.space().totalBytes())
-                .putIfAny("used", directory.space().usedBytes())
-                .putIfAny("free", directory.space().freeBytes());
+                .putIfPresent("dir", directory.path().toString())
+                .putIfPresent("all", directory.space().totalBytes())
+                .putIfPresent("used", directory.space().usedBytes())
+                .putIfPresent("free", directory.space().freeBytes());
         double free = directory.space().freePercent();
         if (free != 0) disk.raw("percent_free", Float.toString((float) free));
         if (free != 100) disk.raw("percent_used", Float.toString((float) (100 - free)));
-        return disk.putIfAny("disk_type", directory.diskType().readable()).toString();
+        return disk.putIfPresent("disk_type", directory.diskType().readable()).toString();
     }
 
     private static String volume(VolumeReport volume) {
@@ -73,8 +73,8 @@ final class StatusJson {
     }
 
     private static String placement(ReplicaPlacement placement) {
-        return JsonObject.of(digits -> digits.putIfAny("node", placement.otherServers())
-                .putIfAny("rack", placement.otherRacks())
-                .putIfAny("dc", placement.otherDataCenters()));
+        return JsonObject.of(digits -> digits.putIfPresent("node", placement.otherServers())
+                .putIfPresent("rack", placement.otherRacks())
+                .putIfPresent("dc", placement.otherDataCenters()));
     }
 }

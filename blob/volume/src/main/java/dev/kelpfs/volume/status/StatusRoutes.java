@@ -25,7 +25,7 @@ public record StatusRoutes(
         Supplier<String> rejection,
         BooleanSupplier leaving,
         BooleanSupplier page,
-        EventLoopHandler hidden) {
+        EventLoopHandler disabledPageHandler) {
     private static final String STATUS = "/status";
     private static final String HEALTH = "/healthz";
     private static final String READINESS = "/readyz";
@@ -46,6 +46,6 @@ public record StatusRoutes(
         routes.any(HEALTH, health).any(READINESS, health);
         EventLoopHandler pageHandler = EventLoopHandler.blocking(request -> StatusPage.of(
                 store.report(), master.get().map(ServerAddress::toString).orElse(""), rejection.get()));
-        routes.get(PAGE, exchange -> (page.getAsBoolean() ? pageHandler : hidden).handle(exchange));
+        routes.get(PAGE, exchange -> (page.getAsBoolean() ? pageHandler : disabledPageHandler).handle(exchange));
     }
 }

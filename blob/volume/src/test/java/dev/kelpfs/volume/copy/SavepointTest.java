@@ -95,8 +95,8 @@ class SavepointTest {
     private static void crash(FaultyDisk disk, BackupAction work) {
         try {
             with(disk, work);
-        } catch (IOException | IllegalStateException crashed) {
-            if (!disk.hasCrashed()) throw new AssertionError("failed without an injected crash", crashed);
+        } catch (IOException | IllegalStateException e) {
+            if (!disk.hasCrashed()) throw new AssertionError("failed without an injected crash", e);
         }
     }
 

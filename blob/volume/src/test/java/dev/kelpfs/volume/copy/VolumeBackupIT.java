@@ -130,7 +130,7 @@ class VolumeBackupIT {
     }
 
     private static boolean isOn(RunningServer server, Path backupDir) throws IOException {
-        return with(backupDir, backup -> backup.isOn(server.address(), VOLUME));
+        return with(backupDir, backup -> backup.isHostedOn(server.address(), VOLUME));
     }
 
     private static <T> T with(Path backupDir, BackupAction<T> work) throws IOException {

@@ -73,8 +73,8 @@ class ShardLocationsTest {
     void failedReadGetsFreshHolders() throws Exception {
         responsePermits.release(2);
         Map<Integer, List<ServerAddress>> stale = locations.holders(VOLUME);
-        assertThat(locations.holdersInsteadOf(VOLUME, stale)).isEqualTo(on(2));
-        assertThat(locations.holdersInsteadOf(VOLUME, stale))
+        assertThat(locations.refreshedHolders(VOLUME, stale)).isEqualTo(on(2));
+        assertThat(locations.refreshedHolders(VOLUME, stale))
                 .as("another read that failed with the same stale locations")
                 .isEqualTo(on(2));
     }

@@ -229,8 +229,8 @@ class HeartbeatLoopTest {
             MemoryDisk disk = new MemoryDisk();
             disk.createDirectories(DATA);
             return disk;
-        } catch (IOException impossible) {
-            throw new IllegalStateException(impossible);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
         }
     }
 
@@ -239,6 +239,6 @@ class HeartbeatLoopTest {
                 .mapToObj(id -> new ReportedVolume(
                         VolumeInformationMessage.newBuilder().setId(id).build(), id))
                 .toList();
-        return new NodeSnapshot(NODE.full().build(), volumes, List.of());
+        return new NodeSnapshot(NODE.fullBuilder().build(), volumes, List.of());
     }
 }

@@ -76,7 +76,7 @@ class OtherClusterTest {
                 List.of(masters),
                 known,
                 NODE,
-                () -> new NodeSnapshot(NODE.full().build(), List.of(), List.of()),
+                () -> new NodeSnapshot(NODE.fullBuilder().build(), List.of(), List.of()),
                 channels,
                 nanos::get,
                 noOpEvents,
@@ -229,7 +229,10 @@ class OtherClusterTest {
                 switching.advertise("b", switching.address(), switching.address());
                 assertThat(switching.nextEnd()).isEqualTo("cut");
                 awaitRejection(loop, switching, "belongs to cluster a");
-                Await.until("the loop has left the master", Await.MAX_TIMEOUT, () -> loop.master().isEmpty());
+                Await.until(
+                        "the loop has left the master",
+                        Await.MAX_TIMEOUT,
+                        () -> loop.master().isEmpty());
             }
         }
     }

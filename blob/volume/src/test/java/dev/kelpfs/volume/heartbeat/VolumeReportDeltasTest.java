@@ -35,7 +35,7 @@ class VolumeReportDeltasTest {
     void unservedVolumesAreInTheFirstMessage() {
         VolumeShortInformationMessage tiered =
                 VolumeShortInformationMessage.newBuilder().setId(7).build();
-        NodeSnapshot now = new NodeSnapshot(NODE.full().build(), List.of(volume(1, 10)), List.of(tiered));
+        NodeSnapshot now = new NodeSnapshot(NODE.fullBuilder().build(), List.of(volume(1, 10)), List.of(tiered));
 
         VolumeReportDeltas.Step first = VolumeReportDeltas.START.beat(now);
         assertThat(ids(first.message())).containsExactly(1);
@@ -127,6 +127,6 @@ class VolumeReportDeltasTest {
     }
 
     private static NodeSnapshot now(ReportedVolume... volumes) {
-        return new NodeSnapshot(NODE.full().build(), Arrays.asList(volumes), List.of());
+        return new NodeSnapshot(NODE.fullBuilder().build(), Arrays.asList(volumes), List.of());
     }
 }

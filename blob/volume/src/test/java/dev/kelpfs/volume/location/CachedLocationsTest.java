@@ -126,7 +126,7 @@ class CachedLocationsTest {
                     started.countDown();
                     try {
                         assertThat(release.await(60, TimeUnit.SECONDS)).isTrue();
-                    } catch (InterruptedException interrupted) {
+                    } catch (InterruptedException e) {
                         Thread.currentThread().interrupt();
                     }
                     return ON_A;

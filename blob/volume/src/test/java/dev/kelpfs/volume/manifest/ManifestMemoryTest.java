@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class ManifestMemoryTest {
     private final ManifestMemory memory = new ManifestMemory(100_000);
 
-    private ManifestMemory.Share read(int chunks) throws IOException {
-        ManifestMemory.Share share = memory.share();
+    private ManifestMemory.Reservation read(int chunks) throws IOException {
+        ManifestMemory.Reservation share = memory.newReservation();
         ChunkManifest manifest = ChunkManifest.of("", "", Collections.nCopies(chunks, new Chunk("3,01637037d6", 0, 1)));
         assertThat(share.read(new ByteArrayInputStream(manifest.json())).bytes())
                 .isEqualTo(chunks);
@@ -24,7 +24,7 @@ class ManifestMemoryTest {
 
     @Test
     void manifestsShareMemoryBudget() throws Exception {
-        ManifestMemory.Share first = read(600);
+        ManifestMemory.Reservation first = read(600);
         assertThatThrownBy(() -> read(600))
                 .isInstanceOfSatisfying(
                         HttpException.class,

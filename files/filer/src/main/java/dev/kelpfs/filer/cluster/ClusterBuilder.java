@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 public final class ClusterBuilder {
     public static final String HOST = "127.0.0.1";
     /** Settings for a server on free loopback ports. */
-    public static final ServerSettings LOOPBACK = new ServerSettings(HOST, Listeners.anywhere(HOST));
+    public static final ServerSettings LOOPBACK = new ServerSettings(HOST, Listeners.ephemeral(HOST));
 
     private static final int MAX_VOLUMES = 100;
 

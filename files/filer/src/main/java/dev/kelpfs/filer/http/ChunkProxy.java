@@ -110,8 +110,8 @@ public final class ChunkProxy implements AutoCloseable {
     static FileId chunk(Request request) {
         try {
             return FileId.parse(request.parameter(PARAMETER).orElse(""));
-        } catch (IllegalArgumentException invalidId) {
-            throw new HttpException(400, String.valueOf(invalidId.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new HttpException(400, String.valueOf(e.getMessage()));
         }
     }
 
@@ -152,9 +152,9 @@ public final class ChunkProxy implements AutoCloseable {
                 if (!mayBeElsewhere || i == servers.size() - 1) return upstream.relay(request, ChunkProxy::isForwarded);
                 upstream.close();
                 reasons += "; " + server + " returned " + upstream.status();
-            } catch (PeerException failed) {
-                if (failed.kind() == PeerFailure.TIMEOUT) unresponsive.add(server);
-                reasons += "; " + failed.getMessage();
+            } catch (PeerException e) {
+                if (e.kind() == PeerFailure.TIMEOUT) unresponsive.add(server);
+                reasons += "; " + e.getMessage();
             }
         }
         throw KelpException.unavailable("failed to read chunk " + chunk + reasons);
@@ -179,11 +179,11 @@ public final class ChunkProxy implements AutoCloseable {
                 if (isForwarded(name)) values.forEach(value -> response.addHeader(name, value));
             });
             return upstream.body().length == 0 ? response : response.body(upstream.body());
-        } catch (TimeoutException timedOut) {
+        } catch (TimeoutException e) {
             unresponsive.add(server.url());
             throw KelpException.unavailable(server.url() + " did not respond within " + timeout.toSeconds() + " s");
-        } catch (ExecutionException failed) {
-            throw KelpException.unavailable(server.url() + " failed: " + failed.getCause());
+        } catch (ExecutionException e) {
+            throw KelpException.unavailable(server.url() + " failed: " + e.getCause());
         } finally {
             running.cancel(true);
         }
@@ -211,7 +211,7 @@ public final class ChunkProxy implements AutoCloseable {
 
     @Override
     public void close() {
-        http.used().ifPresent(client -> {
+        http.ifCreated().ifPresent(client -> {
             client.shutdownNow();
             client.close();
         });

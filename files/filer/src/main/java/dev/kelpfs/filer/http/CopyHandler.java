@@ -98,8 +98,8 @@ final class CopyHandler {
             // Check the precondition before copying the data; it is checked again when the entry is written.
             mayReplace.check(namespace.find(to));
             store(from, remote.ensureLocal(from, source), to, dataOnly, mayReplace);
-        } catch (NamespaceException rejected) {
-            throw FilerErrors.ofMove(rejected);
+        } catch (NamespaceException e) {
+            throw FilerErrors.ofMove(e);
         }
     }
 
@@ -113,14 +113,14 @@ final class CopyHandler {
         // An entry without a TTL inherits the TTL of the path rules, and its data must expire along with it.
         Ttl ttl = ttlSeconds > 0 ? Ttl.covering(ttlSeconds) : namespace.dataTtl(to);
         long bytes = EntryContent.size(source);
-        WriteSpec terms = WriteSpec.of(source.getAttributes().getMime(), bytes)
+        WriteSpec spec = WriteSpec.of(source.getAttributes().getMime(), bytes)
                 .withTtl(ttl)
                 .with(WriteSpec.Inlining.ALLOWED);
         try (InputStream content = open(source, bytes)) {
             files.write(
                     to,
                     content,
-                    terms,
+                    spec,
                     copy -> copy,
                     copy -> namespace.edit(
                             to,
@@ -146,9 +146,9 @@ final class CopyHandler {
      * @param replaced the replaced entry, whose owner, permissions and headers are retained; empty to take them from
      *     the source
      */
-    private Entry entry(Entry source, WrittenContent copy, Optional<Entry> keeps, int ttlSeconds) {
+    private Entry entry(Entry source, WrittenContent copy, Optional<Entry> replaced, int ttlSeconds) {
         Instant now = clock.instant();
-        Entry template = keeps.orElse(source);
+        Entry template = replaced.orElse(source);
         FuseAttributes.Builder attributes = template.getAttributes().toBuilder()
                 .setMime(source.getAttributes().getMime())
                 .setMd5(copy.md5())
@@ -158,14 +158,14 @@ final class CopyHandler {
                 .setMtimeNs(now.getNano())
                 .setCtime(now.getEpochSecond())
                 .setCtimeNs(now.getNano());
-        if (keeps.isEmpty()) attributes.clearInode().setTtlSec(ttlSeconds);
+        if (replaced.isEmpty()) attributes.clearInode().setTtlSec(ttlSeconds);
         // A source file that has child entries is also a directory. Clear the directory bits, because the copy is a
         // plain file.
-        if (keeps.isEmpty() && EntryMode.isDirectory(source)) {
+        if (replaced.isEmpty() && EntryMode.isDirectory(source)) {
             attributes.setFileMode(attributes.getFileMode() & ~(EntryMode.DIRECTORY | EntryMode.SEARCHABLE));
         }
         Map<String, ByteString> headers = new HashMap<>(template.getExtendedMap());
-        if (keeps.isEmpty()) headers.keySet().removeAll(LockAttributes.ALL);
+        if (replaced.isEmpty()) headers.keySet().removeAll(LockAttributes.ALL);
         // Content-Encoding describes the data, so take it from the source even if the other headers come from the
         // replaced file.
         headers.remove(StoredHeaders.CONTENT_ENCODING);
@@ -173,7 +173,7 @@ final class CopyHandler {
             headers.put(StoredHeaders.CONTENT_ENCODING, source.getExtendedOrThrow(StoredHeaders.CONTENT_ENCODING));
         }
         Entry.Builder next = Entry.newBuilder().putAllExtended(headers);
-        if (keeps.isPresent()) ContentAttributes.remove(next);
+        if (replaced.isPresent()) ContentAttributes.remove(next);
         return next.setAttributes(attributes)
                 .addAllChunks(copy.chunks())
                 .setContent(copy.inline())

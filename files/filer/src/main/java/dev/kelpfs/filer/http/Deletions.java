@@ -34,10 +34,9 @@ final class Deletions {
             namespace.requireNoVersions(path);
             namespace.delete(path, options);
             return Response.of(204);
-        } catch (NamespaceException rejected) {
-            if (rejected.reason() != NamespaceException.Reason.NOT_EMPTY) throw FilerErrors.of(rejected);
-            throw new HttpException(
-                    500, rejected.getMessage() + "; use ?recursive=true to delete it with its contents");
+        } catch (NamespaceException e) {
+            if (e.reason() != NamespaceException.Reason.NOT_EMPTY) throw FilerErrors.of(e);
+            throw new HttpException(500, e.getMessage() + "; use ?recursive=true to delete it with its contents");
         }
     }
 }

@@ -35,8 +35,8 @@ final class EncodedBody {
                     400,
                     "Content-Encoding is gzip, but the data is not compressed; nothing was stored; omit the header");
         }
-        PushbackInputStream all = new PushbackInputStream(in, GZIP_MAGIC.length);
-        all.unread(prefix);
-        return all;
+        PushbackInputStream restored = new PushbackInputStream(in, GZIP_MAGIC.length);
+        restored.unread(prefix);
+        return restored;
     }
 }

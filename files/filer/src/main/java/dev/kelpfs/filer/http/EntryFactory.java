@@ -47,7 +47,7 @@ record EntryFactory(HttpSettings.Owner owner, Instant now) {
      *
      * @throws NamespaceException if the path is a directory or the file's content is stored inline
      */
-    Entry changed(
+    Entry withPartialWrite(
             EntryPath path, Optional<Entry> current, WrittenContent content, UploadMetadata file, UploadOptions options)
             throws NamespaceException {
         Entry existing = current.orElseGet(() -> file(WrittenContent.EMPTY, file, options));

@@ -82,11 +82,11 @@ final class EntryJson {
     /** Serializes a chunk, omitting empty and zero fields. */
     private static String chunk(FileChunk chunk) {
         JsonObject json =
-                new JsonObject().putIfAny("file_id", chunk.getFileId()).putIfAny("offset", chunk.getOffset());
+                new JsonObject().putIfPresent("file_id", chunk.getFileId()).putIfPresent("offset", chunk.getOffset());
         if (chunk.getSize() != 0) json.raw("size", Long.toUnsignedString(chunk.getSize()));
-        json.putIfAny("modified_ts_ns", chunk.getModifiedTsNs())
-                .putIfAny("e_tag", chunk.getETag())
-                .putIfAny("source_file_id", chunk.getSourceFileId());
+        json.putIfPresent("modified_ts_ns", chunk.getModifiedTsNs())
+                .putIfPresent("e_tag", chunk.getETag())
+                .putIfPresent("source_file_id", chunk.getSourceFileId());
         if (chunk.hasFid()) {
             json.raw(
                     "fid",
@@ -98,20 +98,20 @@ final class EntryJson {
                                     Long.toUnsignedString(chunk.getFid().getFileKey()))
                             .put("cookie", Integer.toUnsignedLong(chunk.getFid().getCookie()))));
         }
-        json.putIfAny("cipher_key", base64(chunk.getCipherKey()));
+        json.putIfPresent("cipher_key", base64(chunk.getCipherKey()));
         if (chunk.getIsCompressed()) json.put("is_compressed", true);
         if (chunk.getIsChunkManifest()) json.put("is_chunk_manifest", true);
-        return json.putIfAny("sse_type", chunk.getSseTypeValue())
-                .putIfAny("sse_metadata", base64(chunk.getSseMetadata()))
+        return json.putIfPresent("sse_type", chunk.getSseTypeValue())
+                .putIfPresent("sse_metadata", base64(chunk.getSseMetadata()))
                 .toString();
     }
 
     private static String remote(RemoteEntry remote) {
-        return JsonObject.of(json -> json.putIfAny("storage_name", remote.getStorageName())
-                .putIfAny("last_local_sync_ts_ns", remote.getLastLocalSyncTsNs())
-                .putIfAny("remote_e_tag", remote.getRemoteETag())
-                .putIfAny("remote_mtime", remote.getRemoteMtime())
-                .putIfAny("remote_size", remote.getRemoteSize()));
+        return JsonObject.of(json -> json.putIfPresent("storage_name", remote.getStorageName())
+                .putIfPresent("last_local_sync_ts_ns", remote.getLastLocalSyncTsNs())
+                .putIfPresent("remote_e_tag", remote.getRemoteETag())
+                .putIfPresent("remote_mtime", remote.getRemoteMtime())
+                .putIfPresent("remote_size", remote.getRemoteSize()));
     }
 
     /**

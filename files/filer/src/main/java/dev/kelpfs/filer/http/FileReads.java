@@ -191,7 +191,7 @@ final class FileReads {
             Response response, EntryPath path, Entry entry, String tag, ResponseOptions options) {
         withEtag(response, tag);
         ContentHeaders.lastModified(response, entry.getAttributes().getMtime());
-        stored(response, entry, options);
+        addStoredHeaders(response, entry, options);
         ContentHeaders.typeAndName(response, path.name(), entry.getAttributes().getMime(), options);
         // Never sniff the type from the data, or browsers would render uploaded files as web pages.
         if (response.header(HttpHeaderNames.CONTENT_TYPE).isEmpty())
@@ -220,7 +220,7 @@ final class FileReads {
     }
 
     /** Sets the headers stored with the file and lists them in {@code Access-Control-Expose-Headers}. */
-    private static void stored(Response response, Entry entry, ResponseOptions options) {
+    private static void addStoredHeaders(Response response, Entry entry, ResponseOptions options) {
         if (entry.getExtendedCount() == 0) return;
         List<String> exposed = new ArrayList<>();
         entry.getExtendedMap().forEach((name, value) -> {

@@ -115,7 +115,7 @@ final class FileWrites {
             return files.write(
                     path,
                     content,
-                    options.terms(file.mime(), expectedBytes),
+                    options.writeSpec(file.mime(), expectedBytes),
                     stored -> {
                         file.check(stored.md5());
                         check.run();
@@ -127,8 +127,8 @@ final class FileWrites {
                         manifestWriter.written(path, entry);
                         return new Written(entry, stored);
                     });
-        } catch (NamespaceException rejected) {
-            throw FilerErrors.of(rejected);
+        } catch (NamespaceException e) {
+            throw FilerErrors.of(e);
         }
     }
 
@@ -181,8 +181,8 @@ final class FileWrites {
             return namespace
                     .create(path, directory.toBuilder().putAllExtended(tags).build(), commitOptions)
                     .entry();
-        } catch (NamespaceException rejected) {
-            throw FilerErrors.of(rejected);
+        } catch (NamespaceException e) {
+            throw FilerErrors.of(e);
         }
     }
 
@@ -198,8 +198,8 @@ final class FileWrites {
         try {
             namespace.requireBucketName(path);
             namespace.requireNoVersions(path);
-        } catch (NamespaceException rejected) {
-            throw FilerErrors.of(rejected);
+        } catch (NamespaceException e) {
+            throw FilerErrors.of(e);
         }
         if (!rule.getWorm()) return;
         Optional<Entry> current = namespace.find(path);
@@ -240,14 +240,18 @@ final class FileWrites {
                 namespace.find(path).filter(entry -> !entry.getContent().isEmpty());
         if (inline.isEmpty())
             return namespace
-                    .edit(path, current -> edits.changed(path, current, content, file, options), commitOptions)
+                    .edit(path, current -> edits.withPartialWrite(path, current, content, file, options), commitOptions)
                     .entry();
         // Inline content cannot be partially updated, so move it into chunks as part of the same commit.
-        ByteString known = inline.get().getContent();
+        ByteString inlineContent = inline.get().getContent();
         return files.write(
-                path, known.newInput(), options.appending().terms(file.mime(), known.size()), moved -> moved, moved -> {
-                    EntryEdit edit = current -> edits.changed(
-                            path, EntryFactory.moveToChunks(current, known, moved), content, file, options);
+                path,
+                inlineContent.newInput(),
+                options.appending().writeSpec(file.mime(), inlineContent.size()),
+                moved -> moved,
+                moved -> {
+                    EntryEdit edit = current -> edits.withPartialWrite(
+                            path, EntryFactory.moveToChunks(current, inlineContent, moved), content, file, options);
                     return namespace.edit(path, edit, commitOptions).entry();
                 });
     }
@@ -263,8 +267,8 @@ final class FileWrites {
         if (conditions == Precondition.NONE) return;
         try {
             conditions.check(namespace.find(path));
-        } catch (NamespaceException rejected) {
-            throw FilerErrors.of(rejected);
+        } catch (NamespaceException e) {
+            throw FilerErrors.of(e);
         }
     }
 

@@ -34,7 +34,7 @@ final class FilerErrors {
      * Maps cluster and metadata store errors to HTTP errors that expose their message. A 503 includes
      * {@code Retry-After}.
      */
-    static Throwable explained(Throwable failure) {
+    static Throwable toHttpError(Throwable failure) {
         return switch (failure) {
             case KelpException clusterError ->
                 new HttpException(
@@ -52,10 +52,10 @@ final class FilerErrors {
     }
 
     /**
-     * Like {@link #explained}, but for reads. Omits server addresses because readers may be untrusted; the full message
+     * Like {@link #toHttpError}, but for reads. Omits server addresses because readers may be untrusted; the full message
      * is logged.
      */
-    static Throwable explainedToReaders(Throwable failure) {
+    static Throwable toRedactedHttpError(Throwable failure) {
         if (failure instanceof ConflictingStateException state)
             return new HttpException(409, String.valueOf(state.getMessage()));
         if (!(failure instanceof KelpException clusterError)) return failure;

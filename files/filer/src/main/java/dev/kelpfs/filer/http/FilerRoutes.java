@@ -137,27 +137,27 @@ public final class FilerRoutes {
     public static Routes of(Parts parts) {
         FilerRoutes routes = new FilerRoutes(parts);
         HealthCheck health = new HealthCheck(parts.namespace);
-        Routes.Builder all = Routes.builder()
+        Routes.Builder builder = Routes.builder()
                 .cleanPaths()
                 .get("/healthz", EventLoopHandler.blocking(health::respond))
                 .get("/readyz", EventLoopHandler.blocking(request -> health.ready(request, parts.readiness)));
-        PageFiles.addTo(all);
+        PageFiles.addTo(builder);
         String tusPath = parts.settings.resumable().path();
-        routes.tus.ifPresent(tus -> all.named(tusPath, "/.tus")
+        routes.tus.ifPresent(tus -> builder.named(tusPath, "/.tus")
                 .named(tusPath + "/", "/.tus/")
                 .anyPrefix(tusPath + "/", EventLoopHandler.blocking(routes.limits.limiting(tus::respond)))
                 .any(tusPath, exchange -> exchange.respond(Response.of(307).header("Location", tusPath + "/"))));
-        return all.fallback(routes::start).build();
+        return builder.fallback(routes::start).build();
     }
 
     /** Returns the routes of the read-only port, which serves neither chunks nor uploads. */
     public static Routes readOnly(Parts parts) {
         FilerRoutes routes = new FilerRoutes(parts);
-        Routes.Builder all = Routes.builder()
+        Routes.Builder builder = Routes.builder()
                 .cleanPaths()
                 .get("/healthz", EventLoopHandler.blocking(new HealthCheck(parts.namespace)::respond));
-        PageFiles.addTo(all);
-        return all.fallback(EventLoopHandler.blocking(request -> {
+        PageFiles.addTo(builder);
+        return builder.fallback(EventLoopHandler.blocking(request -> {
                     boolean isAllowed =
                             request.isRead() || request.method().name().equals("OPTIONS");
                     if (isAllowed) return routes.dispatch(request);
@@ -178,7 +178,7 @@ public final class FilerRoutes {
         ErrorResponses defaults = options.errors();
         HttpServerOptions explained = options.withErrors((request, failure) -> defaults.responseTo(
                         request,
-                        request.isRead() ? FilerErrors.explainedToReaders(failure) : FilerErrors.explained(failure)))
+                        request.isRead() ? FilerErrors.toRedactedHttpError(failure) : FilerErrors.toHttpError(failure)))
                 .withAllowedOrigins(
                         origin -> !origin.isEmpty() && settings.allowedOrigins().contains(origin));
         return explained.withObserver(new ExchangeObserver() {

@@ -35,8 +35,8 @@ final class HealthCheck {
         try {
             namespace.find(PROBE_PATH);
             return Response.of(200);
-        } catch (IOException broken) {
-            throw new HttpException(503, "metadata store is unavailable: " + broken.getMessage());
+        } catch (IOException e) {
+            throw new HttpException(503, "metadata store is unavailable: " + e.getMessage());
         }
     }
 }

@@ -121,7 +121,7 @@ public record HttpSettings(
     }
 
     /** Returns a copy with different transfer limits. */
-    public HttpSettings withTransfers(Transfers changed) {
+    public HttpSettings withTransfers(Transfers value) {
         return new HttpSettings(
                 chunkBytes,
                 inlineBelowBytes,
@@ -132,6 +132,6 @@ public record HttpSettings(
                 allowedOrigins,
                 readOnlyPort,
                 resumable,
-                changed);
+                value);
     }
 }

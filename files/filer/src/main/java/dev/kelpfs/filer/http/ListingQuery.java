@@ -28,7 +28,7 @@ record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Opt
                 pattern(request, "namePatternExclude"));
     }
 
-    NameRange names() {
+    NameRange nameRange() {
         return new NameRange(after, false, pattern.map(NamePattern::prefix).orElse(""));
     }
 
@@ -45,7 +45,7 @@ record ListingQuery(long limit, String after, Optional<NamePattern> pattern, Opt
         try {
             long limit = Long.parseLong(text);
             if (limit >= 0) return limit;
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             // Rejected below.
         }
         throw new HttpException(400, "limit must be a non-negative number of entries, got \"" + text + "\"");

@@ -72,7 +72,7 @@ final class Listings {
         long[] remaining = {query.limit()};
         boolean[] hasMore = new boolean[1];
         if (query.limit() > 0) {
-            namespace.list(directory, query.names().expecting(query.limit() + 1), entry -> {
+            namespace.list(directory, query.nameRange().expecting(query.limit() + 1), entry -> {
                 if (!query.matches(entry.getName())) return true;
                 // Read one extra entry to find out whether there are more.
                 hasMore[0] = remaining[0]-- == 0;

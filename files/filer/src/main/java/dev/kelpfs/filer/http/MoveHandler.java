@@ -41,8 +41,8 @@ final class MoveHandler {
             namespace.rename(
                     from, to, new RenameOptions(replaces, true, RequestConditions.of(request, to), Origin.LOCAL));
             return Response.of(204);
-        } catch (NamespaceException rejected) {
-            throw FilerErrors.ofMove(rejected);
+        } catch (NamespaceException e) {
+            throw FilerErrors.ofMove(e);
         }
     }
 

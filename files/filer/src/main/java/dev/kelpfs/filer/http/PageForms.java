@@ -68,10 +68,10 @@ final class PageForms {
             if (isChange) return change(request, directory, fields(request));
             uploads.post(request);
             return redirectTo(directory);
-        } catch (NamespaceException rejected) {
-            return errorPage(directory, FilerErrors.of(rejected));
-        } catch (HttpException rejected) {
-            return errorPage(directory, rejected);
+        } catch (NamespaceException e) {
+            return errorPage(directory, FilerErrors.of(e));
+        } catch (HttpException e) {
+            return errorPage(directory, e);
         }
     }
 
@@ -107,8 +107,8 @@ final class PageForms {
                 boolean recursive = fields.first("recursive").orElse("").equals("true");
                 try {
                     namespace.delete(path, recursive ? DeleteOptions.DEFAULT.recursively() : DeleteOptions.DEFAULT);
-                } catch (NamespaceException rejected) {
-                    if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
+                } catch (NamespaceException e) {
+                    if (e.reason() != Reason.NOT_EMPTY) throw e;
                     return confirmDelete(directory, path);
                 }
             }

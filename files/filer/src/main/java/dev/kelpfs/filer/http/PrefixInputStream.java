@@ -43,8 +43,8 @@ final class PrefixInputStream extends FilterInputStream {
             int count = in.read(to, offset, (int) Math.min(length, remaining));
             if (count > 0) remaining -= count;
             return count;
-        } catch (IOException aborted) {
-            failure = aborted;
+        } catch (IOException e) {
+            failure = e;
             return -1;
         }
     }

@@ -38,8 +38,8 @@ record RequestPath(EntryPath path, boolean isDirectory) {
     static EntryPath pathOf(String text) {
         try {
             return EntryPath.parse(text);
-        } catch (EntryPathException invalid) {
-            throw rejection(invalid);
+        } catch (EntryPathException e) {
+            throw rejection(e);
         }
     }
 
@@ -51,8 +51,8 @@ record RequestPath(EntryPath path, boolean isDirectory) {
     EntryPath child(String name) {
         try {
             return path.child(name);
-        } catch (EntryPathException invalid) {
-            throw rejection(invalid);
+        } catch (EntryPathException e) {
+            throw rejection(e);
         }
     }
 

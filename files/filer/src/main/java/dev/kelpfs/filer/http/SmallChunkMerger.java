@@ -53,12 +53,12 @@ final class SmallChunkMerger {
         if (from.isEmpty()) return;
         try {
             merge(path, file, from.getAsLong());
-        } catch (IOException | NamespaceException failed) {
+        } catch (IOException | NamespaceException e) {
             LOG.warn(
                     "failed to merge the small chunks of {} ({} chunks in total): {}",
                     path,
                     file.getChunksCount(),
-                    failed.getMessage());
+                    e.getMessage());
         }
     }
 
@@ -80,13 +80,18 @@ final class SmallChunkMerger {
     private void merge(EntryPath path, Entry file, long from) throws IOException, NamespaceException {
         long end = EntryContent.size(file);
         Ttl ttl = Ttl.covering(Math.max(0, file.getAttributes().getTtlSec()));
-        int known = file.getChunksCount();
+        int originalChunkCount = file.getChunksCount();
         Precondition onlyAppended = current -> {
-            boolean longer = current.isPresent()
-                    && current.get().getChunksCount() >= known
-                    && current.get().getChunksList().subList(0, known).equals(file.getChunksList())
-                    && current.get().getChunksList().stream().skip(known).allMatch(chunk -> chunk.getOffset() >= end);
-            if (!longer) throw new NamespaceException(Reason.PRECONDITION_FAILED, path);
+            boolean onlyGrew = current.isPresent()
+                    && current.get().getChunksCount() >= originalChunkCount
+                    && current.get()
+                            .getChunksList()
+                            .subList(0, originalChunkCount)
+                            .equals(file.getChunksList())
+                    && current.get().getChunksList().stream()
+                            .skip(originalChunkCount)
+                            .allMatch(chunk -> chunk.getOffset() >= end);
+            if (!onlyGrew) throw new NamespaceException(Reason.PRECONDITION_FAILED, path);
         };
         WriteOptions options = WriteOptions.DEFAULT.withSameContent().onlyIf(onlyAppended);
         try (InputStream in = reader.open(file.getChunksList(), from, end - from)) {
@@ -97,26 +102,26 @@ final class SmallChunkMerger {
                     WriteSpec.of(file.getAttributes().getMime(), end - from)
                             .at(from)
                             .withTtl(ttl),
-                    joined -> joined,
-                    joined -> namespace.edit(
+                    merged -> merged,
+                    merged -> namespace.edit(
                             path,
-                            current -> joined(
+                            current -> merged(
                                     current.orElseThrow(),
-                                    joined,
+                                    merged,
                                     clock.instant().getEpochSecond()),
                             options));
-        } catch (NamespaceException conflict) {
-            if (conflict.reason() != Reason.PRECONDITION_FAILED) throw conflict;
+        } catch (NamespaceException e) {
+            if (e.reason() != Reason.PRECONDITION_FAILED) throw e;
         }
     }
 
-    private static Entry joined(Entry file, WrittenContent joined, long nowSeconds) {
+    private static Entry merged(Entry file, WrittenContent merged, long nowSeconds) {
         long newest = file.getChunksList().stream()
                 .mapToLong(FileChunk::getModifiedTsNs)
                 .max()
                 .orElse(0);
         Entry.Builder next = file.toBuilder();
-        for (FileChunk chunk : joined.chunks()) {
+        for (FileChunk chunk : merged.chunks()) {
             next.addChunks(chunk.toBuilder().setModifiedTsNs(Math.max(chunk.getModifiedTsNs(), newest + 1)));
         }
         return next.setAttributes(

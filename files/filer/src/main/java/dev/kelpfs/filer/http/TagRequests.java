@@ -46,7 +46,7 @@ final class TagRequests {
 
     /** Removes the tags listed in the parameter, or all tags if it is empty. */
     Response delete(Request request) throws IOException {
-        List<String> wanted = Arrays.stream(
+        List<String> requestedTags = Arrays.stream(
                         request.parameter(PARAMETER).orElse("").split(","))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())
@@ -55,7 +55,7 @@ final class TagRequests {
         boolean changed = edit(request, entry -> {
             Set<String> removed = entry.getExtendedMap().keySet().stream()
                     .filter(StoredHeaders::isTag)
-                    .filter(name -> wanted.isEmpty() || wanted.contains(UserMetadata.canonicalName(name)))
+                    .filter(name -> requestedTags.isEmpty() || requestedTags.contains(UserMetadata.canonicalName(name)))
                     .collect(Collectors.toSet());
             if (removed.isEmpty()) return entry;
             Entry.Builder next = entry.toBuilder();
@@ -85,8 +85,8 @@ final class TagRequests {
                     .edit(path, edit, WriteOptions.DEFAULT.onlyIf(RequestConditions.of(request, path)))
                     .event()
                     .isPresent();
-        } catch (NamespaceException rejected) {
-            throw FilerErrors.of(rejected);
+        } catch (NamespaceException e) {
+            throw FilerErrors.of(e);
         }
     }
 }

@@ -27,7 +27,7 @@ final class TextSink {
     void flush() throws IOException {
         try {
             sink.write(ByteBuffer.wrap(text.toString().getBytes(UTF_8)));
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("server is shutting down");
         }

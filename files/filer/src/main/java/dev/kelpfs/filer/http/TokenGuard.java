@@ -51,7 +51,7 @@ final class TokenGuard {
      */
     void requireChunk(Request request, FileId chunk) {
         TokenKey key = request.isRead() ? access.volumeReads() : access.volumeWrites();
-        if (key.isSet() && key.admits(RequestToken.of(request), chunk.toString())) return;
+        if (key.isSet() && key.accepts(RequestToken.of(request), chunk.toString())) return;
         require(request, List.of(EntryPath.ROOT));
     }
 
@@ -79,7 +79,7 @@ final class TokenGuard {
      * @throws HttpException 403 if the path is inside or contains a secret directory and writes are unauthenticated
      */
     void requireReplaceable(EntryPath path) {
-        if (SecretDirectories.contains(path) || holdsSecrets(path))
+        if (SecretDirectories.contains(path) || containsSecretDirectory(path))
             requireKey(access.filerWrites(), "changed", "jwt.filer_signing.key");
     }
 
@@ -88,14 +88,14 @@ final class TokenGuard {
      * {@link #requireReadable}.
      */
     void requireTreeReadable(EntryPath path) {
-        if (SecretDirectories.contains(path) || holdsSecrets(path))
+        if (SecretDirectories.contains(path) || containsSecretDirectory(path))
             requireKey(access.filerReads(), "read", "jwt.filer_signing.read.key");
     }
 
     /**
      * Returns whether the path contains a secret directory. Returns false for the root, which is never modified itself.
      */
-    private static boolean holdsSecrets(EntryPath path) {
+    private static boolean containsSecretDirectory(EntryPath path) {
         return !path.isRoot() && !SecretDirectories.below(path).isEmpty();
     }
 
@@ -113,7 +113,7 @@ final class TokenGuard {
             try {
                 EntryPath prefix = EntryPath.parse(text);
                 if (prefix.isRoot() || path.equals(prefix) || path.isBelow(prefix)) return true;
-            } catch (EntryPathException invalidPath) {
+            } catch (EntryPathException e) {
                 // An invalid prefix grants nothing.
             }
         }

@@ -63,17 +63,17 @@ final class TusHandler {
     Response respond(Request request) {
         try {
             return dispatch(request).header(RESUMABLE, TusHeaders.VERSION);
-        } catch (NamespaceException rejected) {
-            return error(FilerErrors.of(rejected));
-        } catch (HttpException rejected) {
-            return error(rejected);
-        } catch (RequestBodyException aborted) {
-            return error(new HttpException(aborted.status(), String.valueOf(aborted.getMessage())));
-        } catch (IOException failed) {
+        } catch (NamespaceException e) {
+            return error(FilerErrors.of(e));
+        } catch (HttpException e) {
+            return error(e);
+        } catch (RequestBodyException e) {
+            return error(new HttpException(e.status(), String.valueOf(e.getMessage())));
+        } catch (IOException e) {
             return error(
-                    FilerErrors.explained(failed) instanceof HttpException known
+                    FilerErrors.toHttpError(e) instanceof HttpException known
                             ? known
-                            : new HttpException(500, String.valueOf(failed.getMessage())));
+                            : new HttpException(500, String.valueOf(e.getMessage())));
         }
     }
 
@@ -268,7 +268,7 @@ final class TusHandler {
         try {
             return TusUpload.DIRECTORY.child(
                     UUID.fromString(address.substring(uploadBase.length())).toString());
-        } catch (IllegalArgumentException invalidId) {
+        } catch (IllegalArgumentException e) {
             throw new HttpException(404, "no such upload");
         }
     }

@@ -26,7 +26,7 @@ final class TusHeaders {
         try {
             long value = Long.parseLong(text);
             if (value >= 0) return OptionalLong.of(value);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             // Fall through to the error below.
         }
         throw new HttpException(400, header + " must be a number of bytes, got \"" + text + "\"");
@@ -49,7 +49,7 @@ final class TusHeaders {
             if (!parts[0].equals(key) || parts.length < 2) continue;
             try {
                 return new String(Base64.getDecoder().decode(parts[1].strip()), StandardCharsets.UTF_8);
-            } catch (IllegalArgumentException malformed) {
+            } catch (IllegalArgumentException e) {
                 throw new HttpException(
                         400, "Upload-Metadata value for " + key + " is not valid Base64; nothing was stored");
             }

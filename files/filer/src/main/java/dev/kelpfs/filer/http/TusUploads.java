@@ -88,7 +88,7 @@ final class TusUploads {
             long stored = files.write(
                     upload.target(),
                     step,
-                    options(upload.ttl()).appending().terms(upload.mime(), -1),
+                    options(upload.ttl()).appending().writeSpec(upload.mime(), -1),
                     content -> content,
                     content -> {
                         if (content.bytes() > 0) add(path, begin, content);
@@ -111,7 +111,7 @@ final class TusUploads {
         namespace.edit(
                 path,
                 current -> entryFactory()
-                        .changed(
+                        .withPartialWrite(
                                 path,
                                 current,
                                 content,
@@ -138,9 +138,9 @@ final class TusUploads {
                 begin = Math.min(begin, upload.getAttributes().getCrtime());
                 changes.delete(path, DeleteOptions.DEFAULT.keepingData());
             }
-            WrittenContent whole = new WrittenContent(chunks, offset, ByteString.EMPTY);
+            WrittenContent content = new WrittenContent(chunks, offset, ByteString.EMPTY);
             UploadMetadata metadata = new UploadMetadata(file.mime(), ByteString.EMPTY, file.headers());
-            Entry newEntry = entryFactory().file(whole, metadata, options(file.ttl()));
+            Entry newEntry = entryFactory().file(content, metadata, options(file.ttl()));
             return changes.create(
                     file.target(),
                     file.ttl().isNone() ? newEntry : created(newEntry, begin),
@@ -166,16 +166,16 @@ final class TusUploads {
         long now = clock.instant().getEpochSecond();
         long last = sweptSeconds.get();
         if (now - last < SWEEP_INTERVAL.toSeconds() || !sweptSeconds.compareAndSet(last, now)) return;
-        List<EntryPath> old = new ArrayList<>();
+        List<EntryPath> expired = new ArrayList<>();
         long oldest = now - settings.resumable().idleTimeout().toSeconds();
         namespace.list(TusUpload.DIRECTORY, NameRange.ALL, upload -> {
-            if (upload.getAttributes().getMtime() < oldest) old.add(TusUpload.DIRECTORY.child(upload.getName()));
+            if (upload.getAttributes().getMtime() < oldest) expired.add(TusUpload.DIRECTORY.child(upload.getName()));
             return true;
         });
-        for (EntryPath path : old) {
+        for (EntryPath path : expired) {
             try {
                 namespace.delete(path, DeleteOptions.DEFAULT.recursively());
-            } catch (NamespaceException busy) {
+            } catch (NamespaceException e) {
                 // The next sweep will retry the delete.
             }
         }

@@ -82,7 +82,7 @@ record UploadMetadata(String mime, ByteString md5, Map<String, ByteString> heade
                     ? HexFormat.of().parseHex(text)
                     : Base64.getDecoder().decode(text);
             if (digest.length == MD5_BYTES) return ByteString.copyFrom(digest);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             // Fall through to the error below.
         }
         throw new HttpException(400, "Content-MD5 must be 16 bytes in base64 or hex, got \"" + text + "\"");

@@ -113,14 +113,14 @@ record UploadOptions(
      *
      * @param expectedBytes the maximum content length, or -1 if unknown
      */
-    WriteSpec terms(String mime, long expectedBytes) {
-        WriteSpec terms = WriteSpec.of(mime, expectedBytes)
+    WriteSpec writeSpec(String mime, long expectedBytes) {
+        WriteSpec writeSpec = WriteSpec.of(mime, expectedBytes)
                 .at(offset)
                 .placed(place)
                 .withSync(isSynced)
                 .withChunksOf(chunkBytes)
                 .with(isPartial() ? Inlining.NONE : isInline ? Inlining.WANTED : Inlining.ALLOWED);
-        return ttl.map(terms::withTtl).orElse(terms);
+        return ttl.map(writeSpec::withTtl).orElse(writeSpec);
     }
 
     /** Returns whether this is a partial write that keeps some of the existing content. */
@@ -152,8 +152,8 @@ record UploadOptions(
         try {
             Ttl ttl = Ttl.parse(text);
             if (ttl.duration().toSeconds() <= Integer.MAX_VALUE) return Optional.of(ttl);
-        } catch (IllegalArgumentException malformed) {
-            throw new HttpException(400, String.valueOf(malformed.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new HttpException(400, String.valueOf(e.getMessage()));
         }
         throw new HttpException(
                 400, "ttl must be at most 68 years, got \"" + text + "\"; omit it to keep the file indefinitely");
@@ -171,7 +171,7 @@ record UploadOptions(
         try {
             long offset = Long.parseLong(text);
             if (offset >= 0 && offset <= MAX_OFFSET) return OptionalLong.of(offset);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             // Fall through to the error below.
         }
         throw new HttpException(
@@ -183,7 +183,7 @@ record UploadOptions(
             int mebibytes = text.isEmpty() ? 0 : Integer.parseInt(text);
             if (mebibytes == 0) return defaultBytes;
             if (mebibytes > 0) return Math.min(mebibytes, MAX_CHUNK_MEBIBYTES) * MEBIBYTE;
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             // Fall through to the error below.
         }
         throw new HttpException(400, "maxMB must be a chunk size in MiB, got \"" + text + "\"");
@@ -195,7 +195,7 @@ record UploadOptions(
         try {
             int mode = Integer.parseInt(text, 8);
             if (mode >= 0 && mode <= MAX_MODE) return Optional.of(mode);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             // Fall through to the error below.
         }
         throw new HttpException(400, "mode must be an octal number from 0 to 777, got \"" + text + "\"");

@@ -89,7 +89,7 @@ final class UploadRequests {
         byte[] formStart;
         try {
             formStart = ("--" + Boundary.ofContentType(type).text()).getBytes(StandardCharsets.US_ASCII);
-        } catch (MultipartException noBoundary) {
+        } catch (MultipartException e) {
             return body;
         }
         PushbackInputStream in = new PushbackInputStream(body, formStart.length);
@@ -161,13 +161,12 @@ final class UploadRequests {
                 receipts.add(store(request, path, parts, next.get(), options, Check.NONE));
                 next = nextFile(parts);
             }
-        } catch (HttpException rejected) {
-            if (receipts.isEmpty()) throw rejected;
+        } catch (HttpException e) {
+            if (receipts.isEmpty()) throw e;
             String names = receipts.stream().map(Receipt::name).collect(Collectors.joining(", "));
             throw new HttpException(
-                    rejected.status(),
-                    "only some files in the form were stored (" + names + "); the next one failed: "
-                            + rejected.reason());
+                    e.status(),
+                    "only some files in the form were stored (" + names + "); the next one failed: " + e.reason());
         }
         return receipts;
     }

@@ -114,18 +114,18 @@ public final class MetadataCopy implements AutoCloseable {
     private boolean hasNext(Iterator<DirectoryDigest> digests) throws IOException {
         try {
             return digests.hasNext();
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             throw new IOException(
-                    "failed to compare metadata with filer " + filer + ": " + GrpcStatusText.of(failed.getStatus()), failed);
+                    "failed to compare metadata with filer " + filer + ": " + GrpcStatusText.of(e.getStatus()), e);
         }
     }
 
     private void pause() throws IOException {
         try {
             parts.ticker().sleep(RECHECK_INTERVAL);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", interrupted);
+            throw new IOException("interrupted", e);
         }
     }
 

@@ -36,8 +36,8 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
                     .stream()
                     .map(node -> ServerAddress.parse(node.getAddress()))
                     .toList();
-        } catch (KelpException noMaster) {
-            LOG.debug("failed to list filers on the masters", noMaster);
+        } catch (KelpException e) {
+            LOG.debug("failed to list filers on the masters", e);
             return List.of();
         }
     }
@@ -63,7 +63,7 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
                             .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance())
                             .getSignature()
                     != signature;
-        } catch (StatusRuntimeException unreachable) {
+        } catch (StatusRuntimeException e) {
             // The masters may still list a filer that just died, such as this filer's previous process.
             return false;
         }

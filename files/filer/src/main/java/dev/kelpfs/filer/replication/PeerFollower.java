@@ -60,7 +60,7 @@ final class PeerFollower implements AutoCloseable {
     private volatile boolean isRejected;
     private volatile boolean isAccepted;
     /** Whether this filer had followed the peer before the current stream. */
-    private boolean isKnown;
+    private boolean wasFollowedBefore;
 
     PeerFollower(ServerAddress address, Replication.Parts parts) {
         this.address = address;
@@ -89,7 +89,7 @@ final class PeerFollower implements AutoCloseable {
                 }
                 parts.ticker().sleep(RETRY_INTERVAL);
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -102,14 +102,14 @@ final class PeerFollower implements AutoCloseable {
     private String tryFollow() {
         try {
             return calls.call(() -> follow(false));
-        } catch (PeerRejectedException rejection) {
+        } catch (PeerRejectedException e) {
             isRejected = true;
             isAccepted = false;
-            return String.valueOf(rejection.getMessage());
-        } catch (StatusRuntimeException rpcFailure) {
-            return GrpcStatusText.of(rpcFailure.getStatus());
-        } catch (Exception failed) {
-            return String.valueOf(failed.getMessage());
+            return String.valueOf(e.getMessage());
+        } catch (StatusRuntimeException e) {
+            return GrpcStatusText.of(e.getStatus());
+        } catch (Exception e) {
+            return String.valueOf(e.getMessage());
         }
     }
 
@@ -120,12 +120,12 @@ final class PeerFollower implements AutoCloseable {
         try {
             String failure = copying.call(() -> follow(true));
             if (!failure.isEmpty()) throw new IOException(failure);
-        } catch (IOException failed) {
-            throw failed;
-        } catch (StatusRuntimeException rpcFailure) {
-            throw new IOException(GrpcStatusText.of(rpcFailure.getStatus()), rpcFailure);
-        } catch (Exception failed) {
-            throw new IOException(failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw e;
+        } catch (StatusRuntimeException e) {
+            throw new IOException(GrpcStatusText.of(e.getStatus()), e);
+        } catch (Exception e) {
+            throw new IOException(e.getMessage(), e);
         } finally {
             watch.interrupt();
             copying.cancel(null);
@@ -141,7 +141,7 @@ final class PeerFollower implements AutoCloseable {
             while (parts.ticker().since(messageNanos).compareTo(IDLE_TIMEOUT) < 0)
                 parts.ticker().sleep(RETRY_INTERVAL);
             copying.cancel(new IOException("no message received for " + IDLE_TIMEOUT.toSeconds() + " s"));
-        } catch (InterruptedException copied) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -152,7 +152,7 @@ final class PeerFollower implements AutoCloseable {
      * @param stopWhenCaughtUp whether to return as soon as this filer has caught up to the start of the stream
      * @return the reason the stream ended, or an empty string once caught up
      */
-    private String follow(boolean once) throws NamespaceException, IOException {
+    private String follow(boolean stopWhenCaughtUp) throws NamespaceException, IOException {
         ManagedChannel channel = parts.channels().to(address);
         int found = SeaweedFilerGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(CONFIGURATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -166,11 +166,11 @@ final class PeerFollower implements AutoCloseable {
         parts.log().recordVersions();
         try {
             parts.knownFilers().add(found, address.toString());
-        } catch (PeerRejectedException rejection) {
-            return "rejected by this filer: " + rejection.getMessage();
+        } catch (PeerRejectedException e) {
+            return "rejected by this filer: " + e.getMessage();
         }
         saved = position(parts.store(), signature);
-        isKnown = saved.nanos() != 0;
+        wasFollowedBefore = saved.nanos() != 0;
         appliedBefore.addAndGet(states.applied());
         states = received(parts);
         markTicks = 0;
@@ -185,16 +185,16 @@ final class PeerFollower implements AutoCloseable {
             while (messages.hasNext()) {
                 PathStates message = messages.next();
                 apply(message);
-                if (once && (message.getComplete() || message.getCaughtUp())) return "";
+                if (stopWhenCaughtUp && (message.getComplete() || message.getCaughtUp())) return "";
             }
             return "stream closed by the peer";
-        } catch (StatusRuntimeException rpcFailure) {
-            return switch (rpcFailure.getStatus().getCode()) {
+        } catch (StatusRuntimeException e) {
+            return switch (e.getStatus().getCode()) {
                 case UNIMPLEMENTED -> "it is a SeaweedFS filer; only Kelp filers can replicate from each other";
                 case FAILED_PRECONDITION ->
                     throw new PeerRejectedException("filer " + address + " rejected this filer: "
-                            + rpcFailure.getStatus().getDescription());
-                default -> throw rpcFailure;
+                            + e.getStatus().getDescription());
+                default -> throw e;
             };
         }
     }
@@ -204,7 +204,7 @@ final class PeerFollower implements AutoCloseable {
             LOG.info("replicating from filer {}", address);
             problem = "";
             isRejected = false;
-            isAccepted = isKnown;
+            isAccepted = wasFollowedBefore;
         }
         messageNanos = parts.ticker().nanos();
         long position = states.apply(message);
@@ -270,7 +270,7 @@ final class PeerFollower implements AutoCloseable {
         thread.interrupt();
         try {
             thread.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -114,9 +114,9 @@ final class ReceivedStates {
             for (int i = 0; i < files.size(); i++) {
                 if (outcomes.get(i).get() == PathState.Outcome.HAS_CONTENTS) deletedDirectories.add(files.get(i));
             }
-        } catch (ExecutionException failed) {
-            throw new IOException(Objects.requireNonNull(failed.getCause()).getMessage(), failed);
-        } catch (InterruptedException stopping) {
+        } catch (ExecutionException e) {
+            throw new IOException(Objects.requireNonNull(e.getCause()).getMessage(), e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("filer is shutting down");
         }

@@ -107,14 +107,14 @@ public final class Replication implements AutoCloseable {
                 follower.copy();
                 LOG.info("applied {} changes from filer {}", follower.status().getApplied(), address);
                 isAccepted |= follower.isAccepted();
-            } catch (PeerRejectedException rejected) {
-                rejection = Optional.of(rejected);
-            } catch (IOException failed) {
+            } catch (PeerRejectedException e) {
+                rejection = Optional.of(e);
+            } catch (IOException e) {
                 LOG.warn(
                         "serving without the latest changes from filer {};"
                                 + " they will be applied once replication resumes: {}",
                         address,
-                        failed.getMessage());
+                        e.getMessage());
             }
         }
         if (rejection.isPresent() && !isAccepted) throw rejection.get();

@@ -109,7 +109,7 @@ public final class StateStream {
      * @throws PeerRejectedException if the peer was evicted or was offline longer than the event retention
      * @throws IOException if the peer disconnected or the store failed
      */
-    public void run(BooleanSupplier isOver) throws NamespaceException, IOException {
+    public void run(BooleanSupplier isStopped) throws NamespaceException, IOException {
         log.recordVersions();
         position = log.validNanos(new LogPosition(request.getSinceNs(), request.getStart()));
         if (position != 0 && position < log.droppedUntilNanos()) {
@@ -122,7 +122,7 @@ public final class StateStream {
         if (position == 0) position = copy();
         mark();
         startPositionNanos = log.settledMovesNanos();
-        while (!isOver.getAsBoolean()) {
+        while (!isStopped.getAsBoolean()) {
             awaitEvents(sendPage());
         }
     }
@@ -151,7 +151,7 @@ public final class StateStream {
                     && ticker.since(begin).compareTo(IDLE_INTERVAL) < 0) {
                 log.awaitAfter(position, wasComplete ? IDLE_INTERVAL : RENAME_POLL_INTERVAL);
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("filer is shutting down");
         }
@@ -263,13 +263,13 @@ public final class StateStream {
                 List<FileChunk> currentChunks = state.getEntry().getChunksList();
                 boolean hasData = currentChunks.equals(data) || currentChunks.containsAll(data);
                 (hasData && state.hasEntry() ? states : losses).add(state);
-                Set<EntryPath> places = new LinkedHashSet<>();
-                if (!state.hasEntry()) log.moves().currentPathOf(each.getKey()).ifPresent(places::add);
+                Set<EntryPath> newPaths = new LinkedHashSet<>();
+                if (!state.hasEntry()) log.moves().currentPathOf(each.getKey()).ifPresent(newPaths::add);
                 for (String path :
                         hasData ? Set.<String>of() : log.renamedData().pathsOf(data)) {
-                    if (!path.equals(RenamedData.MORE)) places.add(EntryPath.parse(path));
+                    if (!path.equals(RenamedData.MORE)) newPaths.add(EntryPath.parse(path));
                 }
-                for (EntryPath path : places) if (seen.add(path)) renamed.put(path, change);
+                for (EntryPath path : newPaths) if (seen.add(path)) renamed.put(path, change);
             }
             next = renamed;
         }

@@ -31,8 +31,8 @@ final class CallCompletion {
         T response;
         try {
             response = work.call();
-        } catch (Exception failed) {
-            out.onError(code(failed).asException(status(failed)));
+        } catch (Exception e) {
+            out.onError(code(e).asException(status(e)));
             return;
         }
         out.onNext(response);
@@ -49,8 +49,8 @@ final class CallCompletion {
     static <T> void stream(ResponseStream<T> out, Streaming<T> work) {
         try {
             work.run(out);
-        } catch (Exception failed) {
-            if (!out.isCancelled()) out.observer().onError(code(failed).asException(status(failed)));
+        } catch (Exception e) {
+            if (!out.isCancelled()) out.observer().onError(code(e).asException(status(e)));
             return;
         }
         if (!out.isCancelled()) out.observer().onCompleted();

@@ -56,35 +56,35 @@ final class ClusterCalls {
     /** Assigns a file id for new data at a path. Master errors are returned in the response. */
     AssignVolumeResponse assign(AssignVolumeRequest request) throws IOException {
         try {
-            AssignRequest wanted = wanted(request);
-            AssignResponse place = assign(wanted);
-            boolean hasPreference = !wanted.getDataCenter().isEmpty()
-                    || !wanted.getRack().isEmpty()
-                    || !wanted.getDataNode().isEmpty();
+            AssignRequest masterRequest = masterRequest(request);
+            AssignResponse assigned = assign(masterRequest);
+            boolean hasPreference = !masterRequest.getDataCenter().isEmpty()
+                    || !masterRequest.getRack().isEmpty()
+                    || !masterRequest.getDataNode().isEmpty();
             // The requested placement is only a preference, so retry without it.
-            if (!place.getError().isEmpty() && hasPreference) {
-                place = assign(wanted.toBuilder()
+            if (!assigned.getError().isEmpty() && hasPreference) {
+                assigned = assign(masterRequest.toBuilder()
                         .clearDataCenter()
                         .clearRack()
                         .clearDataNode()
                         .build());
             }
-            if (!place.getError().isEmpty()) return failed(place.getError());
+            if (!assigned.getError().isEmpty()) return failed(assigned.getError());
             AssignVolumeResponse.Builder response = AssignVolumeResponse.newBuilder()
-                    .setFileId(place.getFid())
-                    .setCount((int) place.getCount())
-                    .setAuth(place.getAuth())
-                    .setCollection(wanted.getCollection())
-                    .setReplication(wanted.getReplication())
-                    .setLocation(location(place.getLocation()));
-            place.getReplicasList().forEach(replica -> response.addReplicas(location(replica)));
+                    .setFileId(assigned.getFid())
+                    .setCount((int) assigned.getCount())
+                    .setAuth(assigned.getAuth())
+                    .setCollection(masterRequest.getCollection())
+                    .setReplication(masterRequest.getReplication())
+                    .setLocation(location(assigned.getLocation()));
+            assigned.getReplicasList().forEach(replica -> response.addReplicas(location(replica)));
             return response.build();
-        } catch (KelpException | NamespaceException | IllegalArgumentException rejected) {
-            return failed(CallCompletion.inBand(rejected));
+        } catch (KelpException | NamespaceException | IllegalArgumentException e) {
+            return failed(CallCompletion.inBand(e));
         }
     }
 
-    private AssignRequest wanted(AssignVolumeRequest request) throws NamespaceException, IOException {
+    private AssignRequest masterRequest(AssignVolumeRequest request) throws NamespaceException, IOException {
         Optional<EntryPath> path = file(request.getPath());
         if (path.isPresent()) namespace.requireBucketName(path.get());
         Optional<String> bucket = path.isPresent() ? namespace.bucketOf(path.get()) : Optional.empty();
@@ -151,18 +151,18 @@ final class ClusterCalls {
     private static VolumeId volume(String text) throws StatusException {
         try {
             return VolumeId.parse(text);
-        } catch (IllegalArgumentException notANumber) {
+        } catch (IllegalArgumentException e) {
             throw Status.UNKNOWN.withDescription("invalid volume id " + text).asException();
         }
     }
 
     CollectionListResponse collections(CollectionListRequest request) throws KelpException {
-        var wanted = dev.kelpfs.wire.master.CollectionListRequest.newBuilder()
+        var masterRequest = dev.kelpfs.wire.master.CollectionListRequest.newBuilder()
                 .setIncludeNormalVolumes(request.getIncludeNormalVolumes())
                 .setIncludeEcVolumes(request.getIncludeEcVolumes())
                 .build();
         CollectionListResponse.Builder response = CollectionListResponse.newBuilder();
-        cluster.callLeader("collection listing", master -> master.collectionList(wanted))
+        cluster.callLeader("collection listing", master -> master.collectionList(masterRequest))
                 .getCollectionsList()
                 .forEach(collection ->
                         response.addCollections(Collection.newBuilder().setName(collection.getName())));
@@ -176,22 +176,22 @@ final class ClusterCalls {
      */
     DeleteCollectionResponse deleteCollection(DeleteCollectionRequest request) throws NamespaceException, IOException {
         if (!request.getCollection().isEmpty()) namespace.requireDeletable(request.getCollection());
-        CollectionDeleteRequest wanted = CollectionDeleteRequest.newBuilder()
+        CollectionDeleteRequest masterRequest = CollectionDeleteRequest.newBuilder()
                 .setName(request.getCollection())
                 .build();
         cluster.callLeader(
-                "deletion of collection " + request.getCollection(), master -> master.collectionDelete(wanted));
+                "deletion of collection " + request.getCollection(), master -> master.collectionDelete(masterRequest));
         return DeleteCollectionResponse.getDefaultInstance();
     }
 
     StatisticsResponse statistics(StatisticsRequest request) throws KelpException {
-        var wanted = dev.kelpfs.wire.master.StatisticsRequest.newBuilder()
+        var masterRequest = dev.kelpfs.wire.master.StatisticsRequest.newBuilder()
                 .setReplication(first(request.getReplication(), defaults.replication()))
                 .setCollection(request.getCollection())
                 .setTtl(request.getTtl())
                 .setDiskType(request.getDiskType())
                 .build();
-        var all = cluster.callLeader("statistics", master -> master.statistics(wanted));
+        var all = cluster.callLeader("statistics", master -> master.statistics(masterRequest));
         return StatisticsResponse.newBuilder()
                 .setTotalSize(all.getTotalSize())
                 .setUsedSize(all.getUsedSize())

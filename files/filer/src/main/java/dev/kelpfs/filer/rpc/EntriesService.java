@@ -140,8 +140,8 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
             return EntryOutcome.newBuilder()
                     .setEntry(withoutData(written.entry()))
                     .build();
-        } catch (NamespaceException rejected) {
-            EntryOutcome.Builder outcome = rejection(rejected);
+        } catch (NamespaceException e) {
+            EntryOutcome.Builder outcome = rejection(e);
             namespace.find(path).ifPresent(known -> outcome.setEntry(withoutData(known)));
             return outcome.build();
         }
@@ -174,8 +174,8 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
                             Precondition.NONE,
                             new Origin(request.getSignaturesList(), false)));
             return EntryOutcome.getDefaultInstance();
-        } catch (NamespaceException rejected) {
-            return rejection(rejected).build();
+        } catch (NamespaceException e) {
+            return rejection(e).build();
         }
     }
 
@@ -193,12 +193,12 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
             return files.write(
                     path,
                     request.getPiece().getContent(),
-                    terms(request.getPiece(), ttl),
+                    writeSpec(request.getPiece(), ttl),
                     stored -> write(path, request.toBuilder().addChunks(stored).build()).toBuilder()
                             .setStored(stored)
                             .build());
-        } catch (NamespaceException rejected) {
-            return rejection(rejected).build();
+        } catch (NamespaceException e) {
+            return rejection(e).build();
         }
     }
 
@@ -206,7 +206,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
      * Returns the {@link WriteSpec} for storing a piece as one chunk. The chunk is not compressed, because a volume
      * server would have to decompress all of it for every range read.
      */
-    static WriteSpec terms(ContentPiece piece, Ttl ttl) {
+    static WriteSpec writeSpec(ContentPiece piece, Ttl ttl) {
         return WriteSpec.of(WriteSpec.NOT_COMPRESSED, piece.getContent().size())
                 .at(piece.getOffset())
                 .modified(piece.getModifiedTsNs())

@@ -95,11 +95,11 @@ final class EntryCalls {
             manifestWriter.written(path, written.entry());
             written.event().ifPresent(response::setMetadataEvent);
             return response.build();
-        } catch (NamespaceException rejected) {
-            return respond(response, rejected);
-        } catch (EntryPathException invalidPath) {
-            if (!invalidPath.isTooLong()) throw invalidPath;
-            return response.setError(invalidPath.getMessage())
+        } catch (NamespaceException e) {
+            return respond(response, e);
+        } catch (EntryPathException e) {
+            if (!e.isTooLong()) throw e;
+            return response.setError(e.getMessage())
                     .setErrorCode(FilerError.ENTRY_NAME_TOO_LONG)
                     .build();
         }
@@ -168,8 +168,8 @@ final class EntryCalls {
                     .setUpdated(true)
                     .setPersistedAtimeNs(read.nanos())
                     .build();
-        } catch (NamespaceException rejected) {
-            if (rejected.reason() != Reason.NOT_FOUND && rejected.reason() != Reason.WRITE_ONCE) throw rejected;
+        } catch (NamespaceException e) {
+            if (e.reason() != Reason.NOT_FOUND && e.reason() != Reason.WRITE_ONCE) throw e;
             return TouchAccessTimeResponse.getDefaultInstance();
         }
     }
@@ -219,8 +219,8 @@ final class EntryCalls {
         DeleteEntryResponse.Builder response = DeleteEntryResponse.newBuilder();
         try {
             namespace.delete(path, options).ifPresent(response::setMetadataEvent);
-        } catch (NamespaceException rejected) {
-            if (!isNewer[0]) response.setError(CallCompletion.inBand(rejected));
+        } catch (NamespaceException e) {
+            if (!isNewer[0]) response.setError(CallCompletion.inBand(e));
         }
         return response.build();
     }

@@ -72,10 +72,10 @@ final class EntryTransaction {
             if (first.getBegin().getEndsGovernance()) namespace.changeObjects(paths, this::step);
             else namespace.change(paths, this::step);
             written.forEach(each -> manifestWriter.written(each.path, each.entry));
-        } catch (NamespaceException rejected) {
+        } catch (NamespaceException e) {
             outcome = EntryOutcome.newBuilder()
-                    .setRefusal(kind(rejected))
-                    .setReason(String.valueOf(rejected.getMessage()))
+                    .setRefusal(kind(e))
+                    .setReason(String.valueOf(e.getMessage()))
                     .build();
         }
         out.send(TransactionResponse.newBuilder().setOutcome(outcome).build());
@@ -139,8 +139,8 @@ final class EntryTransaction {
             return requests.next(IDLE_TIMEOUT)
                     .orElseThrow(() ->
                             new InterruptedIOException("client disconnected without committing; nothing was changed"));
-        } catch (TimeoutException timeout) {
-            throw new InterruptedIOException(timeout.getMessage() + "; nothing was changed");
+        } catch (TimeoutException e) {
+            throw new InterruptedIOException(e.getMessage() + "; nothing was changed");
         }
     }
 

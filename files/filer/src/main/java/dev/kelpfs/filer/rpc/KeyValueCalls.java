@@ -33,8 +33,8 @@ final class KeyValueCalls {
         KvGetResponse.Builder response = KvGetResponse.newBuilder();
         try {
             store.value(request.getKey()).ifPresent(response::setValue);
-        } catch (IOException failed) {
-            response.setError(CallCompletion.inBand(failed));
+        } catch (IOException e) {
+            response.setError(CallCompletion.inBand(e));
         }
         return response.build();
     }
@@ -58,10 +58,8 @@ final class KeyValueCalls {
             }
             log.commit(change);
             return KvPutResponse.getDefaultInstance();
-        } catch (IOException failed) {
-            return KvPutResponse.newBuilder()
-                    .setError(CallCompletion.inBand(failed))
-                    .build();
+        } catch (IOException e) {
+            return KvPutResponse.newBuilder().setError(CallCompletion.inBand(e)).build();
         }
     }
 
@@ -74,7 +72,7 @@ final class KeyValueCalls {
         try {
             return value.isPresent()
                     && Entry.parseFrom(value.get()).getHardLinkId().equals(key);
-        } catch (InvalidProtocolBufferException notAnEntry) {
+        } catch (InvalidProtocolBufferException e) {
             return false;
         }
     }

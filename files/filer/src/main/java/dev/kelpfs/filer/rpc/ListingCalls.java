@@ -80,7 +80,7 @@ final class ListingCalls {
         if (isBelowAny(top, excluded)) return;
         out.send(traversed(top, entry));
         Deque<EntryPath> queue = new ArrayDeque<>(List.of(top));
-        TreeVisitor level = new TreeVisitor() {
+        TreeVisitor visitor = new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry next) throws IOException {
                 if (isBelowAny(path, excluded)) return false;
@@ -93,7 +93,7 @@ final class ListingCalls {
             @Override
             public void leave(EntryPath path, Entry directory) {}
         };
-        while (!queue.isEmpty()) namespace.walk(queue.remove(), level);
+        while (!queue.isEmpty()) namespace.walk(queue.remove(), visitor);
     }
 
     private static boolean isBelowAny(EntryPath path, List<EntryPath> directories) {

@@ -52,10 +52,10 @@ final class LockCalls {
                     .setLockOwner(grant.getOwner())
                     .setGeneration(grant.getGeneration())
                     .build();
-        } catch (LockRejectedException rejected) {
+        } catch (LockRejectedException e) {
             return LockResponse.newBuilder()
-                    .setError(rejected.getMessage())
-                    .setLockOwner(rejected.owner())
+                    .setError(e.getMessage())
+                    .setLockOwner(e.owner())
                     .build();
         }
     }
@@ -65,8 +65,8 @@ final class LockCalls {
         try {
             named.unlock(request.getName(), request.getRenewToken());
             return UnlockResponse.getDefaultInstance();
-        } catch (LockRejectedException rejected) {
-            return UnlockResponse.newBuilder().setError(rejected.getMessage()).build();
+        } catch (LockRejectedException e) {
+            return UnlockResponse.newBuilder().setError(e.getMessage()).build();
         }
     }
 

@@ -47,10 +47,10 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
             return EntryOutcome.newBuilder()
                     .setEntry(ChunkIds.withText(changed))
                     .build();
-        } catch (NamespaceException rejected) {
+        } catch (NamespaceException e) {
             return EntryOutcome.newBuilder()
-                    .setRefusal(EntryTransaction.kind(rejected))
-                    .setReason(String.valueOf(rejected.getMessage()))
+                    .setRefusal(EntryTransaction.kind(e))
+                    .setReason(String.valueOf(e.getMessage()))
                     .build();
         } finally {
             // The list is non-empty only if the request failed before the commit was attempted.
@@ -67,7 +67,7 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
             throws NamespaceException, IOException {
         boolean changesData = ModifiedEntry.changesData(request);
         Entry seen = namespace.find(path).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
-        List<FileChunk> before = new ArrayList<>();
+        List<FileChunk> inlineChunks = new ArrayList<>();
         if (changesData) {
             namespace.requireNoVersions(path);
             if (EntryContent.isRemoteOnly(seen)) {
@@ -79,18 +79,18 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
             Ttl ttl = Ttl.covering(Math.max(0, seen.getAttributes().getTtlSec()));
             boolean dropsAll = request.hasCutTo() && request.getCutTo() == 0;
             if (!seen.getContent().isEmpty() && !dropsAll) {
-                before.add(store(
+                inlineChunks.add(store(
                         path,
                         ttl,
                         ContentPiece.newBuilder().setContent(seen.getContent()).build()));
-                stored.addAll(before);
+                stored.addAll(inlineChunks);
             }
             for (ContentPiece piece : request.getPiecesList()) {
                 if (!piece.getContent().isEmpty()) stored.add(store(path, ttl, piece));
             }
         }
         List<FileChunk> added = new ArrayList<>(request.getChunksList());
-        added.addAll(stored.subList(before.size(), stored.size()));
+        added.addAll(stored.subList(inlineChunks.size(), stored.size()));
         WriteOptions options =
                 WriteOptions.DEFAULT.withoutParents().from(new Origin(request.getSignaturesList(), false));
         Written written = commit(
@@ -107,7 +107,7 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
                             return ModifiedEntry.of(
                                     file.toBuilder()
                                             .clearContent()
-                                            .addAllChunks(before)
+                                            .addAllChunks(inlineChunks)
                                             .build(),
                                     request,
                                     added);
@@ -138,6 +138,6 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
     }
 
     private FileChunk store(EntryPath path, Ttl ttl, ContentPiece piece) throws IOException {
-        return files.store(path, piece.getContent(), EntriesService.terms(piece, ttl));
+        return files.store(path, piece.getContent(), EntriesService.writeSpec(piece, ttl));
     }
 }

@@ -66,21 +66,17 @@ final class MutationStream {
                 .setIsLast(true);
         try {
             change(request, response);
-        } catch (NamespaceException rejected) {
-            fail(request, response, String.valueOf(rejected.getMessage()), errno(rejected.reason()));
-        } catch (EntryPathException invalidPath) {
-            fail(
-                    request,
-                    response,
-                    String.valueOf(invalidPath.getMessage()),
-                    invalidPath.isTooLong() ? ENAMETOOLONG : EINVAL);
-        } catch (StatusException rejected) {
-            Status status = rejected.getStatus();
+        } catch (NamespaceException e) {
+            fail(request, response, String.valueOf(e.getMessage()), errno(e.reason()));
+        } catch (EntryPathException e) {
+            fail(request, response, String.valueOf(e.getMessage()), e.isTooLong() ? ENAMETOOLONG : EINVAL);
+        } catch (StatusException e) {
+            Status status = e.getStatus();
             fail(request, response, String.valueOf(status.getDescription()), EINVAL);
-        } catch (InterruptedIOException interrupted) {
-            throw interrupted;
-        } catch (IOException store) {
-            fail(request, response, String.valueOf(store.getMessage()), EIO);
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
+            fail(request, response, String.valueOf(e.getMessage()), EIO);
         }
         out.send(response.build());
     }

@@ -59,7 +59,7 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
     Optional<Q> next() throws InterruptedIOException {
         try {
             return taken(queue.take());
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             throw stopped();
         }
     }
@@ -75,7 +75,7 @@ final class QueuedRequests<Q> implements StreamObserver<Q> {
             if (next == null)
                 throw new TimeoutException("no request from the client for " + idleTimeout.toSeconds() + " s");
             return taken(next);
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             throw stopped();
         }
     }

@@ -53,7 +53,7 @@ final class ResponseStream<T> {
                             "client has not read any responses for " + STALL_TIMEOUT.toMinutes() + " minutes");
                 try {
                     monitor.wait(Math.min(limit, 1000));
-                } catch (InterruptedException stopping) {
+                } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                     throw new InterruptedIOException("filer is shutting down");
                 }

@@ -48,15 +48,15 @@ final class SubscriptionCalls {
             CallDetails call,
             ResponseStream<SubscribeMetadataResponse> out)
             throws StatusException, IOException {
-        Registration place = subscribers
+        Registration registration = subscribers
                 .register(request, isLocal, call.caller(), self.get(), log.settledNanos())
                 .orElseThrow(() -> Status.UNKNOWN
                         .withDescription("duplicated " + (isLocal ? "local " : "") + "subscription detected for client "
                                 + request.getClientName() + " id " + request.getClientId())
                         .asException());
-        try (place) {
+        try (registration) {
             new Subscription(log, ticker, request, out::send)
-                    .run(() -> place.isReplaced() || out.isCancelled() || isStopping.getAsBoolean());
+                    .run(() -> registration.isReplaced() || out.isCancelled() || isStopping.getAsBoolean());
         }
         // Fail the call on shutdown; a normal completion would tell the subscriber that it has received all requested
         // events.

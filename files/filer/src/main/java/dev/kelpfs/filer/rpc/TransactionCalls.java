@@ -52,9 +52,8 @@ final class TransactionCalls {
         for (ObjectTransactionRequest each : request.getTransactionsList()) {
             try {
                 response.addResponses(run(each));
-            } catch (StatusException | EntryPathException | NamespaceException rejected) {
-                response.addResponses(
-                        ObjectTransactionResponse.newBuilder().setError(String.valueOf(rejected.getMessage())));
+            } catch (StatusException | EntryPathException | NamespaceException e) {
+                response.addResponses(ObjectTransactionResponse.newBuilder().setError(String.valueOf(e.getMessage())));
             }
         }
         return response.build();
@@ -74,18 +73,18 @@ final class TransactionCalls {
                 for (int i = 0; i < request.getMutationsCount(); i++) {
                     try {
                         run(request.getMutations(i), changes, origin);
-                    } catch (NamespaceException | EntryPathException rejected) {
+                    } catch (NamespaceException | EntryPathException e) {
                         return ObjectTransactionResponse.newBuilder()
-                                .setError("mutation " + i + ": " + rejected.getMessage())
+                                .setError("mutation " + i + ": " + e.getMessage())
                                 .build();
                     }
                 }
                 return ObjectTransactionResponse.getDefaultInstance();
             });
-        } catch (NamespaceException rejected) {
-            if (rejected.reason() != Reason.PRECONDITION_FAILED) throw rejected;
+        } catch (NamespaceException e) {
+            if (e.reason() != Reason.PRECONDITION_FAILED) throw e;
             return ObjectTransactionResponse.newBuilder()
-                    .setError(rejected.getMessage())
+                    .setError(e.getMessage())
                     .setErrorCode(FilerError.PRECONDITION_FAILED)
                     .build();
         }
@@ -120,8 +119,8 @@ final class TransactionCalls {
         if (!mutation.getRemoveEmptyParent()) return;
         try {
             changes.delete(path.parent(), DeleteOptions.DEFAULT.from(origin));
-        } catch (NamespaceException inUse) {
-            if (inUse.reason() != Reason.NOT_EMPTY) throw inUse;
+        } catch (NamespaceException e) {
+            if (e.reason() != Reason.NOT_EMPTY) throw e;
         }
     }
 

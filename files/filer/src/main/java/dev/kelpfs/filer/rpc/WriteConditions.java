@@ -72,12 +72,13 @@ final class WriteConditions {
     private static boolean hasTag(Entry entry, Clause clause) {
         Optional<String> tag = extended(entry, GATEWAY_TAG).or(() -> EntryContent.etag(entry));
         if (tag.isEmpty()) return false;
-        return clause.getEtagsList().stream().anyMatch(wanted -> isSameTag(wanted, tag.get(), clause.getAllowWeak()));
+        return clause.getEtagsList().stream()
+                .anyMatch(expected -> isSameTag(expected, tag.get(), clause.getAllowWeak()));
     }
 
-    private static boolean isSameTag(String wanted, String tag, boolean allowsWeak) {
-        if (!allowsWeak && (wanted.startsWith(WEAK) || tag.startsWith(WEAK))) return false;
-        return plain(wanted).equals(plain(tag));
+    private static boolean isSameTag(String expected, String tag, boolean allowsWeak) {
+        if (!allowsWeak && (expected.startsWith(WEAK) || tag.startsWith(WEAK))) return false;
+        return plain(expected).equals(plain(tag));
     }
 
     private static String plain(String tag) {
@@ -102,7 +103,7 @@ final class WriteConditions {
         if (!isEnabled || until.isEmpty()) return false;
         try {
             return Long.parseLong(until.get()) > clock.instant().getEpochSecond();
-        } catch (NumberFormatException malformed) {
+        } catch (NumberFormatException e) {
             return true;
         }
     }

@@ -8,7 +8,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
-import dev.kelpfs.testkit.exchanges.ExchangeReplay.CallFailed;
+import dev.kelpfs.testkit.exchanges.ExchangeReplay.CallFailedException;
 import dev.kelpfs.wire.filer.FilerProto;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
@@ -36,14 +36,14 @@ final class JsonCalls {
      * Calls a method and returns its response.
      *
      * @param take the maximum number of responses to read from a stream
-     * @throws CallFailed if the call failed
+     * @throws CallFailedException if the call failed
      */
     static JsonElement call(ManagedChannel channel, String method, JsonElement message, int take) throws Exception {
         try {
             return respond(channel, method, message, take);
-        } catch (StatusRuntimeException failed) {
-            throw new CallFailed(
-                    failed.getStatus().getCode() + ": " + failed.getStatus().getDescription(), failed);
+        } catch (StatusRuntimeException e) {
+            throw new CallFailedException(
+                    e.getStatus().getCode() + ": " + e.getStatus().getDescription(), e);
         }
     }
 

@@ -232,8 +232,8 @@ class FilesOverHttpIT {
                 try {
                     cluster.filer("second", config -> config.withGroup("")).close();
                     return false;
-                } catch (IOException rejected) {
-                    assertThat(rejected).hasMessageContaining("-filerGroup");
+                } catch (IOException e) {
+                    assertThat(e).hasMessageContaining("-filerGroup");
                     return true;
                 }
             });

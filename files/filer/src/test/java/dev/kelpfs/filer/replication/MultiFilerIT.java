@@ -108,8 +108,8 @@ class MultiFilerIT {
         try {
             filer.forget(request);
             return true;
-        } catch (StatusRuntimeException rejected) {
-            assertThat(rejected.getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
+        } catch (StatusRuntimeException e) {
+            assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
             return false;
         }
     }

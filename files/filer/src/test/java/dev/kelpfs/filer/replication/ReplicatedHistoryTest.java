@@ -218,7 +218,7 @@ class ReplicatedHistoryTest {
                         filer.namespace.create(path, file, WriteOptions.DEFAULT);
                     }
                 }
-            } catch (NamespaceException rejected) {
+            } catch (NamespaceException e) {
                 // For example, a file would replace a directory.
                 trace.add("refused");
             }

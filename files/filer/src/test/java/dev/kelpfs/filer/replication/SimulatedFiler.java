@@ -175,7 +175,7 @@ final class SimulatedFiler implements AutoCloseable {
                                 if (message.getStatesCount() == 0 || random.nextBoolean()) other.finishMoves();
                             })
                     .run(() -> false);
-        } catch (StopStream stopped) {
+        } catch (StopStream e) {
             ReceivedStates states = new ReceivedStates(namespace, others, () -> new SteppedThreads(random));
             List<EntryPath> changed = new ArrayList<>();
             for (PathStates message : sent) {

@@ -95,8 +95,8 @@ class StateStreamTest {
     private void create(String path) {
         try {
             namespace.create(EntryPath.parse(path), Entry.getDefaultInstance(), WriteOptions.DEFAULT);
-        } catch (IOException | NamespaceException failed) {
-            throw new AssertionError(failed);
+        } catch (IOException | NamespaceException e) {
+            throw new AssertionError(e);
         }
     }
 }

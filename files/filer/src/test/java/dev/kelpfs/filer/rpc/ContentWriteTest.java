@@ -183,7 +183,7 @@ class ContentWriteTest {
                 started.countDown();
                 try {
                     done.await();
-                } catch (InterruptedException interrupted) {
+                } catch (InterruptedException e) {
                     throw new InterruptedIOException("interrupted");
                 }
                 return -1;

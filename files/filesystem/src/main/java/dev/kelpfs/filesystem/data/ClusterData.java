@@ -65,7 +65,7 @@ public record ClusterData(
             // separate namespace.
             Set<String> known = filers(group);
             return known.containsAll(filers(EVERY_GROUP));
-        } catch (IOException unknown) {
+        } catch (IOException e) {
             return false;
         }
     }

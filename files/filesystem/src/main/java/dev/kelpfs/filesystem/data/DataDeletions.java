@@ -164,7 +164,7 @@ public final class DataDeletions implements AutoCloseable {
                 // Linger to batch deletions into fewer requests, unless a client may be waiting to recreate a bucket.
                 if (hasFailures || log.droppedCollections().isEmpty()) Thread.sleep(LINGER);
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -184,8 +184,8 @@ public final class DataDeletions implements AutoCloseable {
             if (due.numbers.isEmpty()) return false;
             position = due.numbers.getLast();
             return delete(due);
-        } catch (IOException failed) {
-            scheduleRetry(String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            scheduleRetry(String.valueOf(e.getMessage()));
             return false;
         }
     }
@@ -278,11 +278,11 @@ public final class DataDeletions implements AutoCloseable {
     private static DataDeletion deletion(JournalRecord record) {
         try {
             return DataDeletion.parseFrom(record.bytes());
-        } catch (InvalidProtocolBufferException corrupt) {
+        } catch (InvalidProtocolBufferException e) {
             LOG.error(
                     "dropping corrupt record {} from the deletion journal; its data will not be deleted",
                     record.number(),
-                    corrupt);
+                    e);
             return DataDeletion.getDefaultInstance();
         }
     }
@@ -293,7 +293,7 @@ public final class DataDeletions implements AutoCloseable {
         thread.interrupt();
         try {
             thread.join(STOP_TIMEOUT);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

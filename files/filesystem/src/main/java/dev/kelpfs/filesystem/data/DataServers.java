@@ -46,7 +46,7 @@ final class DataServers {
      *
      * @param manifestIds the manifest chunks, which are deleted last because a retry needs to read them
      */
-    private record Plan(Set<FileId> data, Set<FileId> lists) {}
+    private record Plan(Set<FileId> data, Set<FileId> manifestIds) {}
 
     /**
      * Executes a batch of deletions.
@@ -62,7 +62,7 @@ final class DataServers {
             problems.add(prepare(deletion, plan));
         }
         delete(plans, Plan::data, problems);
-        delete(plans, Plan::lists, problems);
+        delete(plans, Plan::manifestIds, problems);
         return problems;
     }
 
@@ -74,8 +74,8 @@ final class DataServers {
             visit(deletion.getKeptList(), plan, false);
             if (!deletion.getCollection().isEmpty()) deleteCollection(deletion.getCollection());
             return Optional.empty();
-        } catch (IOException failed) {
-            return Optional.of(String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
@@ -83,7 +83,7 @@ final class DataServers {
         manifests.visit(
                 chunks,
                 chunk -> ChunkIds.of(chunk).ifPresent(id -> {
-                    Set<FileId> ids = chunk.getIsChunkManifest() ? plan.lists : plan.data;
+                    Set<FileId> ids = chunk.getIsChunkManifest() ? plan.manifestIds : plan.data;
                     if (isUnneeded) ids.add(id);
                     else ids.remove(id);
                 }));
@@ -142,8 +142,8 @@ final class DataServers {
                 if (outcome instanceof DeleteOutcome.Failed(FileId id, String reason))
                     remaining.put(id, "chunk " + id + ": " + reason);
             }
-        } catch (IOException unreachable) {
-            remote.forEach(id -> remaining.put(id, String.valueOf(unreachable.getMessage())));
+        } catch (IOException e) {
+            remote.forEach(id -> remaining.put(id, String.valueOf(e.getMessage())));
         }
         return remaining;
     }

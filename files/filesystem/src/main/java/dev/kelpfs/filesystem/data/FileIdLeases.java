@@ -128,10 +128,10 @@ public final class FileIdLeases implements AutoCloseable {
             lease.failure = null;
             // With tokens, only the first id of a batch is usable.
             lease.hasTokens = !lease.ids.getFirst().token().isEmpty();
-        } catch (IOException failed) {
-            lease.failure = failed;
+        } catch (IOException e) {
+            lease.failure = e;
             lease.failedNanos = ticker.nanos();
-            throw failed;
+            throw e;
         }
     }
 
@@ -154,11 +154,11 @@ public final class FileIdLeases implements AutoCloseable {
         lease.ids.clear();
         try {
             log.endUnused(unused);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             LOG.warn(
                     "failed to release {} reserved file ids; they will be released after the next restart: {}",
                     unused.size(),
-                    failed.getMessage());
+                    e.getMessage());
         }
     }
 

@@ -68,24 +68,24 @@ public final class FileWriter {
     public <P, T, X extends Exception> T write(
             EntryPath path,
             InputStream in,
-            WriteSpec terms,
+            WriteSpec spec,
             ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, X> step)
             throws X, IOException {
-        return chunks.write(in, plan(path, terms), preparation, step);
+        return chunks.write(in, plan(path, spec), preparation, step);
     }
 
     /**
      * Stores one part of a multipart file, whose entry is written later. If writing the entry fails, the caller must
      * {@link #discard} the part.
      */
-    public WrittenContent store(EntryPath path, InputStream in, WriteSpec terms) throws IOException {
-        return chunks.write(in, plan(path, terms));
+    public WrittenContent store(EntryPath path, InputStream in, WriteSpec spec) throws IOException {
+        return chunks.write(in, plan(path, spec));
     }
 
     /** Stores a small in-memory part of a file as a single chunk, on the calling thread. */
-    public FileChunk store(EntryPath path, ByteString piece, WriteSpec terms) throws IOException {
-        return chunks.write(piece.toByteArray(), plan(path, terms));
+    public FileChunk store(EntryPath path, ByteString piece, WriteSpec spec) throws IOException {
+        return chunks.write(piece.toByteArray(), plan(path, spec));
     }
 
     /**
@@ -93,9 +93,9 @@ public final class FileWriter {
      * deleted.
      */
     public <T, X extends Exception> T write(
-            EntryPath path, ByteString piece, WriteSpec terms, ContentCommit.Step<FileChunk, T, X> step)
+            EntryPath path, ByteString piece, WriteSpec spec, ContentCommit.Step<FileChunk, T, X> step)
             throws X, IOException {
-        FileChunk stored = store(path, piece, terms);
+        FileChunk stored = store(path, piece, spec);
         return ContentCommit.run(
                 new WrittenContent(List.of(stored), piece.size(), ByteString.EMPTY),
                 unused -> discard(unused.chunks()),
@@ -108,24 +108,24 @@ public final class FileWriter {
         chunks.discard(unused);
     }
 
-    private WritePlan plan(EntryPath path, WriteSpec terms) throws IOException {
-        Ttl ttl = terms.ttl().isPresent() ? terms.ttl().get() : namespace.dataTtl(path);
-        int chunkBytes = terms.chunkBytes() > 0 ? terms.chunkBytes() : settings.chunkBytes;
-        boolean isSynced = terms.synced().orElseGet(() -> placement.rule(path).getFsync());
+    private WritePlan plan(EntryPath path, WriteSpec spec) throws IOException {
+        Ttl ttl = spec.ttl().isPresent() ? spec.ttl().get() : namespace.dataTtl(path);
+        int chunkBytes = spec.chunkBytes() > 0 ? spec.chunkBytes() : settings.chunkBytes;
+        boolean isSynced = spec.synced().orElseGet(() -> placement.rule(path).getFsync());
         return WritePlan.of(
-                        placement.of(path, ttl, terms.place()),
-                        terms.modifiedNanos() > 0 ? terms.modifiedNanos() : nowNanos())
-                .at(terms.offset())
-                .expecting(terms.expectedBytes())
-                .inliningBelow(inlineBelowBytes(path, terms))
-                .withFormat(new WritePlan.Format(chunkBytes, terms.mime(), settings.encryptsData, isSynced));
+                        placement.of(path, ttl, spec.place()),
+                        spec.modifiedNanos() > 0 ? spec.modifiedNanos() : nowNanos())
+                .at(spec.offset())
+                .expecting(spec.expectedBytes())
+                .inliningBelow(inlineBelowBytes(path, spec))
+                .withFormat(new WritePlan.Format(chunkBytes, spec.mime(), settings.encryptsData, isSynced));
     }
 
-    private int inlineBelowBytes(EntryPath path, WriteSpec terms) {
-        if (terms.inlining() == Inlining.NONE) return 0;
-        if (terms.inlining() == Inlining.WANTED || path.isBelow(CONFIG_DIRECTORY)) return WriteSpec.MAX_INLINE_BYTES;
+    private int inlineBelowBytes(EntryPath path, WriteSpec spec) {
+        if (spec.inlining() == Inlining.NONE) return 0;
+        if (spec.inlining() == Inlining.WANTED || path.isBelow(CONFIG_DIRECTORY)) return WriteSpec.MAX_INLINE_BYTES;
         // An explicit placement means that the caller wants the data on volume servers, not inline.
-        if (!terms.place().equals(WriteSpec.Place.ANY)) return 0;
+        if (!spec.place().equals(WriteSpec.Place.ANY)) return 0;
         return Math.min(WriteSpec.MAX_INLINE_BYTES, settings.inlineBelowBytes);
     }
 

@@ -125,9 +125,9 @@ public final class KnownFilers {
 
     /** Evicts a filer that is permanently gone. Deletions no longer wait for it, and it cannot rejoin. */
     public synchronized void forget(int signature) throws IOException {
-        KnownFiler gone = known.get(signature);
-        if (gone == null) return;
-        save(gone.toBuilder().setForgotten(true).build());
+        KnownFiler peer = known.get(signature);
+        if (peer == null) return;
+        save(peer.toBuilder().setForgotten(true).build());
     }
 
     /** Returns the peers that must apply a delete before its data is reclaimed. */

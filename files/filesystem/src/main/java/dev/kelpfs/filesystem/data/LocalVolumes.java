@@ -89,10 +89,10 @@ public final class LocalVolumes {
         CountingSink counting = new CountingSink(sink);
         try (UncompressedContent content = found.get()) {
             content.writeTo(counting, offset, length);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             if (counting.isUsed() && !counting.hasFailed()) corrupt.put(id, true);
             // Some bytes were already sent, and a transfer resumed from another source could not be verified, so fail.
-            if (counting.isUsed()) throw failed;
+            if (counting.isUsed()) throw e;
         }
         if (counting.bytes() != 0 && counting.bytes() != length) {
             throw new IOException("chunk " + id + " has " + counting.bytes() + " bytes from offset " + offset
@@ -107,7 +107,7 @@ public final class LocalVolumes {
         Optional<UncompressedContent> content;
         try {
             content = files.open(id, length);
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading " + id);
         }
@@ -115,7 +115,7 @@ public final class LocalVolumes {
             return content.isPresent()
                     ? Optional.of(new RangeStream(id, content.get(), offset, length))
                     : Optional.empty();
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             // Seeking in compressed data failed. Nothing has been sent yet, so another replica can serve the whole
             // range.
             corrupt.put(id, true);
@@ -153,9 +153,9 @@ public final class LocalVolumes {
                 int bytesRead = in.read(to, offset, (int) Math.min(length, remaining));
                 if (bytesRead > 0) remaining -= bytesRead;
                 return bytesRead;
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 corrupt.put(id, true);
-                throw failed;
+                throw e;
             }
         }
 
@@ -198,11 +198,11 @@ public final class LocalVolumes {
             files.store(
                     new InProcessFiles.NewFile(id.id(), chunk.bytes(), chunk.gzipped(), chunk.synced(), id.token()));
             return true;
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while uploading " + id.id());
-        } catch (IOException rejected) {
-            LOG.debug("local write of {} failed, falling back to the cluster: {}", id.id(), rejected.getMessage());
+        } catch (IOException e) {
+            LOG.debug("local write of {} failed, falling back to the cluster: {}", id.id(), e.getMessage());
             return false;
         }
     }
@@ -217,7 +217,7 @@ public final class LocalVolumes {
         for (FileId id : ids) {
             try {
                 if (!files.delete(id)) remaining.add(id);
-            } catch (IOException | HttpException failed) {
+            } catch (IOException | HttpException e) {
                 // Leave it to the client library, which retries and reports the error if it also fails.
                 remaining.add(id);
             }

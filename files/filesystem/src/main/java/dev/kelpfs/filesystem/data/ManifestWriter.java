@@ -60,12 +60,12 @@ public final class ManifestWriter {
                             path, Ttl.covering(Math.max(0, entry.getAttributes().getTtlSec()))),
                     new WritePlan.Format(defaults.chunkBytes(), defaults.mime(), encrypts, defaults.synced()));
             if (folded.size() < entry.getChunksCount()) replace(path, entry, folded);
-        } catch (IOException | NamespaceException failed) {
+        } catch (IOException | NamespaceException e) {
             LOG.warn(
                     "failed to create manifests for {}; keeping its {} chunks in the entry: {}",
                     path,
                     entry.getChunksCount(),
-                    failed.getMessage());
+                    e.getMessage());
         }
     }
 
@@ -80,13 +80,13 @@ public final class ManifestWriter {
                     path,
                     current -> smaller,
                     WriteOptions.DEFAULT.withSameContent().onlyIf(isUnchanged));
-        } catch (NamespaceException conflict) {
+        } catch (NamespaceException e) {
             // The entry was modified concurrently. Discard our manifests; the other writer will create its own.
             writer.discard(folded.stream()
                     .filter(chunk ->
                             chunk.getIsChunkManifest() && !entry.getChunksList().contains(chunk))
                     .toList());
-            if (conflict.reason() != Reason.PRECONDITION_FAILED) throw conflict;
+            if (e.reason() != Reason.PRECONDITION_FAILED) throw e;
         }
     }
 }

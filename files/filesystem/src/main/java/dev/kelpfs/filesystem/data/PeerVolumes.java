@@ -60,12 +60,12 @@ public final class PeerVolumes {
      * Servers that recently timed out on a read. They are skipped for a while, so that callers do not wait for a
      * timeout here and again in the client library.
      */
-    private final UnresponsiveServers silentReaders;
+    private final UnresponsiveServers unresponsiveForReads;
     /**
      * Like {@link #unresponsiveForReads}, but for writes. Tracked separately because reads can be slow for reasons that
      * do not affect writes, such as a cold disk.
      */
-    private final UnresponsiveServers silentWriters;
+    private final UnresponsiveServers unresponsiveForWrites;
 
     /**
      * Creates a client.
@@ -76,8 +76,8 @@ public final class PeerVolumes {
         this.cluster = cluster;
         this.peers = peers;
         this.access = access;
-        this.silentReaders = new UnresponsiveServers(ticker);
-        this.silentWriters = new UnresponsiveServers(ticker);
+        this.unresponsiveForReads = new UnresponsiveServers(ticker);
+        this.unresponsiveForWrites = new UnresponsiveServers(ticker);
     }
 
     /**
@@ -103,21 +103,21 @@ public final class PeerVolumes {
             return switch (outcome.get()) {
                 case PeerOutcome.Responded response -> response.status() == CREATED;
                 case PeerOutcome.Failed failed -> {
-                    if (failed.kind() == PeerFailure.TIMEOUT) silentWriters.add(request.peer());
+                    if (failed.kind() == PeerFailure.TIMEOUT) unresponsiveForWrites.add(request.peer());
                     yield false;
                 }
             };
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while uploading " + id.id());
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException("request outcome unexpectedly completed with an exception", impossible);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("request outcome unexpectedly completed with an exception", e);
         }
     }
 
     /** Returns whether an upload to the server recently timed out. */
     boolean isUnresponsive(Location server) {
-        return silentWriters.contains(server.url());
+        return unresponsiveForWrites.contains(server.url());
     }
 
     /**
@@ -128,7 +128,7 @@ public final class PeerVolumes {
         List<Location> servers = cluster.locate(id.volume());
         if (servers.isEmpty()) return Optional.empty();
         String server = servers.getFirst().url();
-        if (silentReaders.contains(server)) return Optional.empty();
+        if (unresponsiveForReads.contains(server)) return Optional.empty();
         PeerRequest request = PeerRequest.of(HttpMethod.GET, server, "/" + id + "?readDeleted=true")
                 .withTimeout(READ_TIMEOUT)
                 .header("Range", "bytes=" + offset + "-" + (offset + length - 1));
@@ -140,10 +140,10 @@ public final class PeerVolumes {
             if (response.status() == UNAUTHORIZED && !access.volumeReads().isSet()) needsMasterTokens = true;
             boolean isPart = response.status() == PARTIAL || (response.status() == OK && offset == 0);
             return isPart ? read(response, (int) length) : Optional.empty();
-        } catch (PeerException failed) {
-            if (failed.kind() == PeerFailure.TIMEOUT) silentReaders.add(server);
+        } catch (PeerException e) {
+            if (e.kind() == PeerFailure.TIMEOUT) unresponsiveForReads.add(server);
             return Optional.empty();
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading " + id);
         }

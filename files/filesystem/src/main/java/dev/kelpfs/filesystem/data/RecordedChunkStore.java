@@ -92,8 +92,8 @@ public final class RecordedChunkStore implements ChunkStore {
     private void record(FileId id) throws KelpException {
         try {
             log.beginUploads(List.of(id));
-        } catch (IOException failed) {
-            throw new KelpException("failed to record the upload: " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new KelpException("failed to record the upload: " + e.getMessage(), e);
         }
     }
 
@@ -115,8 +115,8 @@ public final class RecordedChunkStore implements ChunkStore {
                 .toList());
         try {
             log.commit(change);
-        } catch (IOException failed) {
-            LOG.warn("{} unused chunks will be deleted after the next restart: {}", ids.size(), failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("{} unused chunks will be deleted after the next restart: {}", ids.size(), e.getMessage());
         }
     }
 }

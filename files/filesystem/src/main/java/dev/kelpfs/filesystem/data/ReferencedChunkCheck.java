@@ -30,7 +30,7 @@ final class ReferencedChunkCheck {
      * Maximum number of tracked chunks, which could otherwise grow without bound during a long peer outage. At the
      * limit, deletions wait until the peer catches up.
      */
-    private static final int MAX_LOST = 250_000;
+    private static final int MAX_UNREFERENCED = 250_000;
     /** Maximum number of events read per batch. Applying peer changes is blocked while a batch is read. */
     private static final int MAX_BATCH_EVENTS = 100_000;
 
@@ -41,7 +41,7 @@ final class ReferencedChunkCheck {
      * Chunks that were removed from an entry, mapped to the time of that change. They are tracked until all peers have
      * applied the change, because the peers may still need them.
      */
-    private final Map<FileId, Long> lost = new HashMap<>();
+    private final Map<FileId, Long> unreferenced = new HashMap<>();
 
     private long readNanos;
     /** Whether other filers were replicating this namespace when the last check began. */
@@ -67,7 +67,7 @@ final class ReferencedChunkCheck {
         isChecking = log.recordsVersions();
         if (!isChecking) return true;
         if (appliedNanos == Long.MAX_VALUE) return false;
-        lost.values().removeIf(time -> time <= appliedNanos);
+        unreferenced.values().removeIf(time -> time <= appliedNanos);
         readNanos = Math.max(readNanos, appliedNanos);
         return true;
     }
@@ -115,24 +115,24 @@ final class ReferencedChunkCheck {
         }
         // Scan the log last to catch chunks that were removed from an entry in the meantime. Keeping them is safe,
         // because that change queued their deletion again.
-        readLosses();
+        readUnreferenced();
         for (FileChunk chunk : deletion.getChunksList())
-            if (ChunkIds.of(chunk).filter(lost::containsKey).isPresent()) needed.add(chunk);
+            if (ChunkIds.of(chunk).filter(unreferenced::containsKey).isPresent()) needed.add(chunk);
         return needed;
     }
 
-    private void readLosses() throws IOException {
+    private void readUnreferenced() throws IOException {
         // Wait for in-flight writes.
         log.settledNanos();
         isBehind = false;
         if (!log.isAnyAfter(readNanos)) return;
         int[] events = new int[1];
         log.read(readNanos, event -> {
-            isBehind = lost.size() >= MAX_LOST || ++events[0] > MAX_BATCH_EVENTS;
+            isBehind = unreferenced.size() >= MAX_UNREFERENCED || ++events[0] > MAX_BATCH_EVENTS;
             if (isBehind) return false;
             readNanos = event.getTsNs();
             for (FileChunk chunk : event.getEventNotification().getOldEntry().getChunksList()) {
-                ChunkIds.of(chunk).ifPresent(id -> lost.put(id, event.getTsNs()));
+                ChunkIds.of(chunk).ifPresent(id -> unreferenced.put(id, event.getTsNs()));
             }
             return true;
         });

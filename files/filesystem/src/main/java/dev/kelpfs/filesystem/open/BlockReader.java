@@ -40,11 +40,11 @@ final class BlockReader {
     int read(byte[] to, int from, int count, long offset) throws IOException {
         if (offset >= size) return -1;
         long index = offset / BLOCK_BYTES;
-        FutureTask<byte[]> wanted = block(index);
+        FutureTask<byte[]> pending = block(index);
         boolean isSequential = index == last + 1 || index == last;
         last = index;
         if (isSequential && (index + 1) * BLOCK_BYTES < size) block(index + 1);
-        byte[] block = get(index, wanted);
+        byte[] block = get(index, pending);
         int offsetInBlock = (int) (offset % BLOCK_BYTES);
         int copied = Math.min(count, block.length - offsetInBlock);
         System.arraycopy(block, offsetInBlock, to, from, copied);
@@ -75,11 +75,11 @@ final class BlockReader {
     private byte[] get(long index, FutureTask<byte[]> reading) throws IOException {
         try {
             return reading.get();
-        } catch (ExecutionException failed) {
+        } catch (ExecutionException e) {
             blocks.remove(index);
-            Throwable cause = Objects.requireNonNull(failed.getCause());
+            Throwable cause = Objects.requireNonNull(e.getCause());
             throw new IOException("failed to read the file: " + cause.getMessage(), cause);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading the file");
         }

@@ -108,7 +108,7 @@ public final class OpenFile {
     }
 
     /** Returns whether this file has no local changes and is up to date with the given entry. */
-    public synchronized boolean isAt(Entry now) {
+    public synchronized boolean isUpToDate(Entry now) {
         return !isChanged && now.equals(base);
     }
 
@@ -302,29 +302,29 @@ public final class OpenFile {
         return merged.build();
     }
 
-    private Entry put(EntryPath place) throws IOException {
+    private Entry put(EntryPath target) throws IOException {
         try {
-            return tryPut(place);
-        } catch (IOException failed) {
-            isOutcomeUnknown |= !(failed instanceof Rejection rejection && rejection.changedNothing());
-            throw failed;
+            return tryPut(target);
+        } catch (IOException e) {
+            isOutcomeUnknown |= !(e instanceof Rejection rejection && rejection.changedNothing());
+            throw e;
         }
     }
 
-    private Entry tryPut(EntryPath place) throws IOException {
-        return files.change(List.of(place), changes -> {
-            Optional<Entry> current = changes.find(place);
+    private Entry tryPut(EntryPath target) throws IOException {
+        return files.change(List.of(target), changes -> {
+            Optional<Entry> current = changes.find(target);
             if (current.filter(EntryMode::isDirectory).isPresent()) {
-                throw new FilerException(Reason.IS_DIRECTORY, place + " is a directory");
+                throw new FilerException(Reason.IS_DIRECTORY, target + " is a directory");
             }
             if (current.isEmpty() && !isEntirelyNew())
-                throw new FilerException(Reason.NOT_FOUND, place + " was deleted while it was open");
+                throw new FilerException(Reason.NOT_FOUND, target + " was deleted while it was open");
             Entry below = current.orElse(base);
             Entry.Builder entry =
-                    below.toBuilder().setName(place.name()).setAttributes(attributes(below.getAttributes()));
+                    below.toBuilder().setName(target.name()).setAttributes(attributes(below.getAttributes()));
             if (hasNewContent(below)) {
                 if (!below.getContent().isEmpty() && truncatedAt != 0) {
-                    throw new FilerException(Reason.BUSY, place + " was replaced while it was open");
+                    throw new FilerException(Reason.BUSY, target + " was replaced while it was open");
                 }
                 ContentAttributes.remove(entry)
                         .clearChunks()
@@ -337,9 +337,9 @@ public final class OpenFile {
                         .clearMd5()
                         .setFileSize(truncatedAt == Long.MAX_VALUE ? untruncatedSize : size);
             }
-            Entry whole = entry.build();
-            changes.put(place, whole);
-            return whole;
+            Entry updated = entry.build();
+            changes.put(target, updated);
+            return updated;
         });
     }
 

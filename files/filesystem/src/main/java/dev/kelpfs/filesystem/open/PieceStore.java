@@ -55,11 +55,11 @@ final class PieceStore {
      *
      * @param timestamps supplies chunk timestamps; later chunks shadow earlier ones
      */
-    void write(EntryPath path, byte[] data, int from, int count, long offset, Clock newest) throws IOException {
+    void write(EntryPath path, byte[] data, int from, int count, long offset, Clock timestamps) throws IOException {
         int done = 0;
         while (done < count) {
             long at = offset + done - start;
-            if (length > 0 && (at < 0 || at > length || at == MAX_PIECE_BYTES)) flush(path, newest);
+            if (length > 0 && (at < 0 || at > length || at == MAX_PIECE_BYTES)) flush(path, timestamps);
             if (length == 0) start = offset + done;
             int offsetInPiece = (int) (offset + done - start);
             int copied = Math.min(count - done, MAX_PIECE_BYTES - offsetInPiece);
@@ -82,7 +82,7 @@ final class PieceStore {
         long next();
     }
 
-    private void flush(EntryPath path, Clock newest) throws IOException {
+    private void flush(EntryPath path, Clock timestamps) throws IOException {
         if (failure != null) throw new IOException(failure.getMessage(), failure);
         if (length == 0) return;
         while (inFlight.size() >= MAX_IN_FLIGHT) collect();
@@ -90,9 +90,9 @@ final class PieceStore {
         int bytes = length;
         piece = new byte[0];
         length = 0;
-        WriteSpec terms = WriteSpec.of("", bytes).at(start).modified(newest.next());
+        WriteSpec spec = WriteSpec.of("", bytes).at(start).modified(timestamps.next());
         FutureTask<List<FileChunk>> task =
-                new FutureTask<>(() -> files.store(path, new ByteArrayInputStream(data, 0, bytes), terms)
+                new FutureTask<>(() -> files.store(path, new ByteArrayInputStream(data, 0, bytes), spec)
                         .chunks());
         inFlight.add(task);
         Thread.ofVirtual().name("kelp-piece").start(task);
@@ -103,12 +103,12 @@ final class PieceStore {
         try {
             stored.addAll(oldest.get());
             inFlight.remove();
-        } catch (ExecutionException failed) {
+        } catch (ExecutionException e) {
             inFlight.remove();
-            Throwable cause = Objects.requireNonNull(failed.getCause());
+            Throwable cause = Objects.requireNonNull(e.getCause());
             failure = new IOException("failed to store part of the file: " + cause.getMessage(), cause);
             throw failure;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             // The piece is still in flight. The thread that closes the file waits for it.
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while storing part of the file");
@@ -119,8 +119,8 @@ final class PieceStore {
      * Flushes the remaining data and returns all chunks stored since the last call. The caller must add them to an
      * entry or discard them.
      */
-    List<FileChunk> take(EntryPath path, Clock newest) throws IOException {
-        flush(path, newest);
+    List<FileChunk> take(EntryPath path, Clock timestamps) throws IOException {
+        flush(path, timestamps);
         while (!inFlight.isEmpty()) collect();
         List<FileChunk> taken = List.copyOf(stored);
         stored.clear();
@@ -133,7 +133,7 @@ final class PieceStore {
         while (!inFlight.isEmpty()) {
             try {
                 collect();
-            } catch (InterruptedIOException stopping) {
+            } catch (InterruptedIOException e) {
                 break;
             } catch (IOException _) {
                 // A failed upload leaves no chunks to delete.

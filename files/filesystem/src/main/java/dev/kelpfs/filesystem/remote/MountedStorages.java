@@ -56,8 +56,8 @@ final class MountedStorages implements AutoCloseable {
             });
             mounts = new RemoteMounts(mapping[0]);
             definitions = Map.copyOf(found);
-        } catch (IOException unreadable) {
-            LOG.error("keeping the previous remote storage configuration: {}", unreadable.getMessage());
+        } catch (IOException e) {
+            LOG.error("keeping the previous remote storage configuration: {}", e.getMessage());
         }
     }
 
@@ -68,10 +68,9 @@ final class MountedStorages implements AutoCloseable {
     private static <T> T parse(Entry file, Parser<T> parser) throws IOException {
         try {
             return parser.parse(file.getContent());
-        } catch (InvalidProtocolBufferException corrupt) {
+        } catch (InvalidProtocolBufferException e) {
             throw new IOException(
-                    "cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + corrupt.getMessage(),
-                    corrupt);
+                    "cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + e.getMessage(), e);
         }
     }
 
@@ -96,8 +95,8 @@ final class MountedStorages implements AutoCloseable {
             RemoteStorage storage = RemoteStorages.open(definition, endpoints);
             open.put(definition, storage);
             return storage;
-        } catch (IOException failed) {
-            LOG.warn("cannot read files from remote storage {}: {}", name, failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("cannot read files from remote storage {}: {}", name, e.getMessage());
             // The client may be untrusted, so keep endpoint addresses out of the error message.
             throw new ConflictingStateException(
                     "the configuration of remote storage " + name + " is unusable; see the filer log for details");

@@ -110,9 +110,9 @@ final class RemoteFetch {
                         List<FileChunk> chunks = fetch(piece);
                         if (!pieces.get(piece).complete(chunks))
                             storeContext.writer().discard(chunks);
-                    } catch (IOException | RuntimeException failed) {
-                        pieces.get(piece).completeExceptionally(failed);
-                        result.completeExceptionally(failed);
+                    } catch (IOException | RuntimeException e) {
+                        pieces.get(piece).completeExceptionally(e);
+                        result.completeExceptionally(e);
                     } finally {
                         slots.release();
                     }
@@ -120,11 +120,11 @@ final class RemoteFetch {
             }
             acquire(slots, MAX_PARALLEL_PIECES);
             finish();
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             fail(new InterruptedIOException("filer is shutting down"));
             Thread.currentThread().interrupt();
-        } catch (NamespaceException | IOException | RuntimeException fetchFailure) {
-            fail(fetchFailure);
+        } catch (NamespaceException | IOException | RuntimeException e) {
+            fail(e);
         }
     }
 
@@ -155,19 +155,19 @@ final class RemoteFetch {
     private List<FileChunk> fetch(int piece) throws IOException {
         long offset = (long) piece * pieceBytes;
         long length = Math.min(pieceBytes, bytes - offset);
-        WriteSpec terms = WriteSpec.of(file.getAttributes().getMime(), length)
+        WriteSpec spec = WriteSpec.of(file.getAttributes().getMime(), length)
                 .at(offset)
                 .withTtl(Ttl.NONE)
                 .withChunksOf(pieceBytes);
         for (int attempt = 1; ; attempt++) {
             try (InputStream in = counted(openRemote(offset, length))) {
-                WrittenContent written = storeContext.writer().store(path, in, terms);
+                WrittenContent written = storeContext.writer().store(path, in, spec);
                 if (written.bytes() == length) return written.chunks();
                 storeContext.writer().discard(written.chunks());
                 throw new IOException(location.storage() + " sent " + written.bytes() + " of " + length
                         + " bytes at offset " + offset);
-            } catch (IOException failed) {
-                if (attempt == MAX_ATTEMPTS || result.isCompletedExceptionally()) throw failed;
+            } catch (IOException e) {
+                if (attempt == MAX_ATTEMPTS || result.isCompletedExceptionally()) throw e;
             }
         }
     }
@@ -195,11 +195,11 @@ final class RemoteFetch {
         try {
             return storage.open(
                     location.bucket(), location.key(), file.getRemoteEntry().getRemoteETag(), offset, length);
-        } catch (IOException failed) {
-            if (!RemoteStorages.isOutage(failed)) throw explained(failed);
+        } catch (IOException e) {
+            if (!RemoteStorages.isOutage(e)) throw explained(e);
             KelpException unavailable = KelpException.unavailable(
-                    "cannot read " + path + " from " + location.storage() + ": " + failed.getMessage());
-            unavailable.addSuppressed(failed);
+                    "cannot read " + path + " from " + location.storage() + ": " + e.getMessage());
+            unavailable.addSuppressed(e);
             throw unavailable;
         }
     }
@@ -215,7 +215,7 @@ final class RemoteFetch {
             return new ConflictingStateException(
                     "content of " + path + " was " + (now.isEmpty() ? "deleted" : "replaced")
                             + " in remote storage; run remote.meta.sync in weed shell to refresh the metadata");
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             return failed;
         }
     }
@@ -245,10 +245,10 @@ final class RemoteFetch {
                             },
                             WriteOptions.DEFAULT)
                     .entry());
-        } catch (IOException unknown) {
+        } catch (IOException e) {
             // The commit may have succeeded, so the chunks must not be deleted.
-            result.completeExceptionally(unknown);
-            LOG.warn("outcome of fetching {} from {} is unknown: {}", path, location.storage(), unknown.getMessage());
+            result.completeExceptionally(e);
+            LOG.warn("outcome of fetching {} from {} is unknown: {}", path, location.storage(), e.getMessage());
         }
     }
 
@@ -272,13 +272,13 @@ final class RemoteFetch {
     Entry await() throws IOException {
         try {
             return result.get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof ConflictingStateException state) throw state;
-            if (failed.getCause() instanceof KelpException unavailable
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof ConflictingStateException state) throw state;
+            if (e.getCause() instanceof KelpException unavailable
                     && unavailable.reason() == KelpException.Reason.UNAVAILABLE) throw unavailable;
-            Throwable cause = Objects.requireNonNull(failed.getCause());
+            Throwable cause = Objects.requireNonNull(e.getCause());
             throw new IOException("failed to fetch " + path + " from remote storage: " + cause.getMessage(), cause);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + path);
         }
@@ -307,9 +307,9 @@ final class RemoteFetch {
         try {
             List<FileChunk> chunks = pieces.get(piece).get(PIECE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return storeContext.reader().open(chunks, offset, Math.min(length, end - offset));
-        } catch (ExecutionException | TimeoutException notStored) {
+        } catch (ExecutionException | TimeoutException e) {
             return openRemote(offset, length);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for " + path);
         }

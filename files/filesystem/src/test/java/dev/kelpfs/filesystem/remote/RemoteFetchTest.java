@@ -181,7 +181,7 @@ class RemoteFetchTest {
     private static void await(CountDownLatch done) throws IOException {
         try {
             done.await();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             throw new InterruptedIOException("interrupted");
         }
     }

@@ -50,7 +50,7 @@ public final class ChangeLog {
     /** Events up to this time may have been dropped; 0 if none have been. */
     private volatile long droppedUntilNanos;
     /** Change listeners, keyed by directory path. */
-    private final Map<String, List<Runnable>> watched = new ConcurrentHashMap<>();
+    private final Map<String, List<Runnable>> listeners = new ConcurrentHashMap<>();
 
     private final OpenUploads uploads = new OpenUploads();
     private final DroppedCollections dropped = new DroppedCollections();
@@ -257,7 +257,7 @@ public final class ChangeLog {
         }
         List<SubscribeMetadataResponse> events = commits.commit(transaction);
         uploads.ended(stored);
-        if (!watched.isEmpty()) events.forEach(this::publish);
+        if (!listeners.isEmpty()) events.forEach(this::publish);
         return events;
     }
 
@@ -364,15 +364,15 @@ public final class ChangeLog {
      * servers in one process may watch the same directory.
      */
     public void watch(EntryPath directory, Runnable action) {
-        watched.merge(
+        listeners.merge(
                 directory.toString(),
                 List.of(action),
                 (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
     }
 
     private void publish(SubscribeMetadataResponse event) {
-        List<Runnable> old = watched.getOrDefault(event.getDirectory(), List.of());
-        List<Runnable> now = watched.getOrDefault(event.getEventNotification().getNewParentPath(), List.of());
+        List<Runnable> old = listeners.getOrDefault(event.getDirectory(), List.of());
+        List<Runnable> now = listeners.getOrDefault(event.getEventNotification().getNewParentPath(), List.of());
         old.forEach(Runnable::run);
         if (now != old) now.forEach(Runnable::run);
     }
@@ -402,8 +402,8 @@ public final class ChangeLog {
         store.read(Journal.EVENTS, afterNanos, record -> {
             try {
                 return reader.read(SubscribeMetadataResponse.parseFrom(record.bytes()));
-            } catch (IOException failed) {
-                corruption[0] = new IOException("change log event " + record.number() + " is corrupt", failed);
+            } catch (IOException e) {
+                corruption[0] = new IOException("change log event " + record.number() + " is corrupt", e);
                 return false;
             }
         });

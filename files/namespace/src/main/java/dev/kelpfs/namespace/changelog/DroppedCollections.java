@@ -75,14 +75,14 @@ public final class DroppedCollections {
         try {
             deleted.get(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
             return true;
-        } catch (TimeoutException timeout) {
+        } catch (TimeoutException e) {
             return false;
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException(
                     "interrupted while waiting for the data of deleted bucket " + name + " to be removed");
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException("deletion unexpectedly completed with an exception", impossible);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("deletion unexpectedly completed with an exception", e);
         }
     }
 }

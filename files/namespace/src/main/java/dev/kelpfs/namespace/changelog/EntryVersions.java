@@ -121,8 +121,8 @@ final class EntryVersions {
         try {
             return PREFIX.concat(
                     ByteString.copyFrom(MessageDigest.getInstance("SHA-256").digest(named), 0, HASH_BYTES));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("SHA-256 is not available", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 }

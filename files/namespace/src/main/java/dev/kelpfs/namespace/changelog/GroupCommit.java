@@ -246,12 +246,12 @@ final class GroupCommit {
             committedNanos = assignedNanos;
             for (PendingCommit each : group) if (each.failure == null) onCommitted(each);
             if (durable) store.sync();
-        } catch (IOException failed) {
+        } catch (IOException e) {
             recent.invalidate(assignedNanos);
-            group.forEach(each -> each.failure = failed);
-        } catch (RuntimeException | Error bug) {
+            group.forEach(each -> each.failure = e);
+        } catch (RuntimeException | Error e) {
             recent.invalidate(assignedNanos);
-            IOException failure = new IOException("failed to apply the change: " + bug, bug);
+            IOException failure = new IOException("failed to apply the change: " + e, e);
             group.forEach(each -> each.failure = failure);
         }
         group.forEach(PendingCommit::finish);
@@ -283,8 +283,8 @@ final class GroupCommit {
                 store.value(ChangeLog.SIGNATURE_KEY);
                 try {
                     store.apply(each.changes);
-                } catch (IOException rejected) {
-                    each.failure = rejected;
+                } catch (IOException e) {
+                    each.failure = e;
                 }
             }
         }
@@ -321,7 +321,7 @@ final class GroupCommit {
 
     @GuardedBy("writing")
     private long nextNanos() {
-        assignedNanos = LogEpochs.alignToStart(openedNanos, Math.max(assignedNanos + 1, nanos(clock.instant())));
+        assignedNanos = LogEpochs.alignToEpoch(openedNanos, Math.max(assignedNanos + 1, nanos(clock.instant())));
         return assignedNanos;
     }
 

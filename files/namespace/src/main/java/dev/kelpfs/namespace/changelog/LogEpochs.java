@@ -17,7 +17,7 @@ import java.util.Optional;
 final class LogEpochs {
     private static final ByteString KEY = ByteString.copyFromUtf8("kelp.starts");
     /** Maximum number of epochs retained, or about three years of daily restarts. */
-    private static final int MAX_STARTS = 1000;
+    private static final int MAX_EPOCHS = 1000;
     /** Number of consecutive epochs that are guaranteed never to assign the same timestamp. */
     private static final int TIMESTAMP_STRIDE = 1 << 10;
 
@@ -55,7 +55,7 @@ final class LogEpochs {
      * @param earliestNanos the lower bound; the result is at most a microsecond later
      */
     static long nextNanos(EntryStore store, long earliestNanos) throws IOException {
-        return alignToStart(latestNanos(store) + 1, earliestNanos);
+        return alignToEpoch(latestNanos(store) + 1, earliestNanos);
     }
 
     /**
@@ -63,7 +63,7 @@ final class LogEpochs {
      * timestamp lost in a power failure is never reused and peers cannot mistake two different changes for the same
      * one.
      */
-    static long alignToStart(long openedNanos, long earliestNanos) {
+    static long alignToEpoch(long openedNanos, long earliestNanos) {
         return earliestNanos + Math.floorMod(openedNanos - earliestNanos, TIMESTAMP_STRIDE);
     }
 
@@ -82,7 +82,7 @@ final class LogEpochs {
     StoreChange record() {
         List<LogStart> all = new ArrayList<>(starts);
         all.add(current);
-        starts = List.copyOf(all.subList(Math.max(0, all.size() - MAX_STARTS), all.size()));
+        starts = List.copyOf(all.subList(Math.max(0, all.size() - MAX_EPOCHS), all.size()));
         return new StoreChange.PutValue(
                 KEY,
                 dev.kelpfs.wire.kelp.LogEpochs.newBuilder()
@@ -110,7 +110,7 @@ final class LogEpochs {
         // An unknown epoch id comes either from a copy of this store that has since diverged or, if the history is
         // full, from before the oldest retained epoch.
         boolean isLater =
-                starts.size() >= MAX_STARTS && starts.stream().noneMatch(start -> start.getId() == position.start());
+                starts.size() >= MAX_EPOCHS && starts.stream().noneMatch(start -> start.getId() == position.start());
         for (LogStart start : starts) {
             if (isLater) nanos = Math.min(nanos, start.getOpenedNs());
             isLater |= start.getId() == position.start();

@@ -45,8 +45,8 @@ final class OpenUploads {
     static List<FileChunk> chunks(JournalRecord record) {
         try {
             return DataDeletion.parseFrom(record.bytes()).getChunksList();
-        } catch (InvalidProtocolBufferException corrupt) {
-            LOG.error("upload record {} is corrupt; run volume.fsck to find its data", record.number(), corrupt);
+        } catch (InvalidProtocolBufferException e) {
+            LOG.error("upload record {} is corrupt; run volume.fsck to find its data", record.number(), e);
             return List.of();
         }
     }

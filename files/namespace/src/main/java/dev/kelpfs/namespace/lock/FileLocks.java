@@ -48,13 +48,13 @@ public final class FileLocks {
     }
 
     /** Tries to acquire a lock without blocking. Replaces the owner's existing locks on that range. */
-    public synchronized Result lock(String file, PosixLockRange wanted) {
+    public synchronized Result lock(String file, PosixLockRange requested) {
         if (ticker.since(startNanos).compareTo(GRACE_PERIOD) < 0) return new Result.RetryLater();
-        Optional<PosixLockRange> conflict = conflict(file, wanted);
+        Optional<PosixLockRange> conflict = conflict(file, requested);
         if (conflict.isPresent()) return new Result.Conflict(conflict.get());
         List<PosixLockRange> locks = files.computeIfAbsent(file, none -> new ArrayList<>());
         if (locks.size() >= MAX_LOCKS_PER_FILE) return new Result.RetryLater();
-        put(locks, wanted);
+        put(locks, requested);
         return new Result.Granted();
     }
 
@@ -67,10 +67,10 @@ public final class FileLocks {
     }
 
     /** Finds a conflicting lock held by another owner. */
-    public synchronized Optional<PosixLockRange> conflict(String file, PosixLockRange wanted) {
+    public synchronized Optional<PosixLockRange> conflict(String file, PosixLockRange requested) {
         expireSessions();
         return files.getOrDefault(file, List.of()).stream()
-                .filter(lock -> conflicts(lock, wanted))
+                .filter(lock -> conflicts(lock, requested))
                 .findFirst();
     }
 
@@ -116,9 +116,9 @@ public final class FileLocks {
     }
 
     /** Adds a lock, merging it with the owner's adjacent locks of the same type. */
-    private static void put(List<PosixLockRange> locks, PosixLockRange wanted) {
-        removeRange(locks, wanted);
-        PosixLockRange merged = wanted;
+    private static void put(List<PosixLockRange> locks, PosixLockRange requested) {
+        removeRange(locks, requested);
+        PosixLockRange merged = requested;
         for (Iterator<PosixLockRange> each = locks.iterator(); each.hasNext(); ) {
             PosixLockRange lock = each.next();
             if (!hasSameOwner(lock, merged) || lock.getType() != merged.getType()) continue;

@@ -39,16 +39,16 @@ public record PathPlacement(
      *
      * @throws IllegalArgumentException if the placement is invalid
      */
-    public Placement of(EntryPath path, Ttl ttl, Place wanted) {
+    public Placement of(EntryPath path, Ttl ttl, Place requested) {
         PathConf rule = rule(path);
         return Placement.DEFAULT
-                .inCollection(defaults.collection(wanted.collection(), rule, buckets.apply(path)))
-                .replicated(first(wanted.replication(), rule.getReplication(), defaults.replication()))
+                .inCollection(defaults.collection(requested.collection(), rule, buckets.apply(path)))
+                .replicated(first(requested.replication(), rule.getReplication(), defaults.replication()))
                 .withTtl(ttl)
-                .onDisk(first(wanted.diskType(), rule.getDiskType(), defaults.diskType()))
-                .inDataCenter(first(wanted.dataCenter(), rule.getDataCenter(), defaults.dataCenter()))
-                .inRack(first(wanted.rack(), rule.getRack(), defaults.rack()))
-                .onNode(first(wanted.dataNode(), rule.getDataNode()))
+                .onDisk(first(requested.diskType(), rule.getDiskType(), defaults.diskType()))
+                .inDataCenter(first(requested.dataCenter(), rule.getDataCenter(), defaults.dataCenter()))
+                .inRack(first(requested.rack(), rule.getRack(), defaults.rack()))
+                .onNode(first(requested.dataNode(), rule.getDataNode()))
                 .growingBy(rule.getVolumeGrowthCount());
     }
 }

@@ -109,8 +109,8 @@ final class DirectoryIds {
             try {
                 byte @Nullable [] id = db.get(family, row.key());
                 return id == null ? null : ByteBuffer.wrap(id).getLong();
-            } catch (RocksDBException failed) {
-                failure[0] = failed;
+            } catch (RocksDBException e) {
+                failure[0] = e;
                 return null;
             }
         });

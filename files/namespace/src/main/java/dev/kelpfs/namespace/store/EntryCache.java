@@ -56,8 +56,8 @@ final class EntryCache {
         if (known != null) return isChanging(known) ? store.read(row) : orNull(known);
         try {
             return load(row, store);
-        } catch (UncheckedIOException failed) {
-            throw failed.getCause();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
@@ -67,8 +67,8 @@ final class EntryCache {
         Entry cached = entries.asMap().computeIfAbsent(row, missing -> {
             try {
                 loaded[0] = store.read(missing);
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
             if (loaded[0] == null) return ABSENT;
             return loaded[0].getSerializedSize() <= MAX_ENTRY_BYTES ? loaded[0] : null;

@@ -28,7 +28,7 @@ public interface EntryReader {
      * Lists the direct children of a directory in byte order of their names, until the visitor returns false. Memory
      * use does not grow with their number. A missing directory has no entries.
      */
-    void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException;
+    void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException;
 
     /** Returns the value of a key. */
     Optional<ByteString> value(ByteString key) throws IOException;

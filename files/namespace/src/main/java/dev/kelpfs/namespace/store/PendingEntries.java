@@ -70,15 +70,15 @@ public final class PendingEntries implements EntryReader {
     }
 
     @Override
-    public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
+    public void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException {
         TreeMap<String, Optional<Entry>> changed = directories.get(directory);
         if (changed == null) {
-            store.list(directory, names, visitor);
+            store.list(directory, range, visitor);
             return;
         }
         Merge merge = new Merge(
-                changed.tailMap(names.from(), names.inclusive()).entrySet().iterator(), names.prefix(), visitor);
-        store.list(directory, names, merge);
+                changed.tailMap(range.from(), range.inclusive()).entrySet().iterator(), range.prefix(), visitor);
+        store.list(directory, range, merge);
         merge.upTo(Optional.empty());
     }
 

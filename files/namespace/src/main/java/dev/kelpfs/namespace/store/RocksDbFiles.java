@@ -92,9 +92,9 @@ final class RocksDbFiles implements AutoCloseable {
         try {
             RocksDB db = RocksDB.open(options, directory.toString(), names, families);
             return new RocksDbFiles(directory, db, families, settings);
-        } catch (RocksDBException failed) {
+        } catch (RocksDBException e) {
             close(settings);
-            throw failed;
+            throw e;
         }
     }
 
@@ -107,18 +107,18 @@ final class RocksDbFiles implements AutoCloseable {
         if (directory.toFile().isDirectory()) {
             try {
                 NativeLibraryLoader.getInstance().loadLibrary(directory.toString());
-            } catch (IOException | UnsatisfiedLinkError loadFailure) {
+            } catch (IOException | UnsatisfiedLinkError e) {
                 LOG.warn(
                         "cannot load the RocksDB library from {}; falling back to the temporary directory: {}",
                         directory,
-                        loadFailure.getMessage());
+                        e.getMessage());
             }
         }
         try {
             RocksDB.loadLibrary();
-        } catch (RuntimeException missing) {
+        } catch (RuntimeException e) {
             throw new IllegalStateException(
-                    "no RocksDB native library is available for this platform; " + DriverLibraries.REMEDY, missing);
+                    "no RocksDB native library is available for this platform; " + DriverLibraries.REMEDY, e);
         }
     }
 
@@ -138,8 +138,8 @@ final class RocksDbFiles implements AutoCloseable {
         for (AutoCloseable handle : handles) {
             try {
                 handle.close();
-            } catch (Exception impossible) {
-                throw new IllegalStateException("unexpected failure closing a RocksDB handle", impossible);
+            } catch (Exception e) {
+                throw new IllegalStateException("unexpected failure closing a RocksDB handle", e);
             }
         }
     }

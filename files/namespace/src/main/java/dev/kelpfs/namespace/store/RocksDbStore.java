@@ -72,8 +72,8 @@ public final class RocksDbStore implements EntryStore {
     public static RocksDbStore open(Path directory) throws IOException {
         try {
             return new RocksDbStore(RocksDbFiles.open(directory));
-        } catch (RocksDBException failed) {
-            throw new IOException("cannot open the filer store in " + directory + ": " + failed.getMessage(), failed);
+        } catch (RocksDBException e) {
+            throw new IOException("cannot open the filer store in " + directory + ": " + e.getMessage(), e);
         }
     }
 
@@ -115,15 +115,15 @@ public final class RocksDbStore implements EntryStore {
         try {
             byte @Nullable [] stored = files.db.get(files.entries, row.key());
             return stored == null ? null : EntryCodec.decode(row.name(), stored);
-        } catch (RocksDBException failed) {
-            throw failure(failed);
+        } catch (RocksDBException e) {
+            throw failure(e);
         }
     }
 
     @Override
-    public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
+    public void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException {
         whileOpen(() -> {
-            try (Rows rows = open(directory, names)) {
+            try (Rows rows = open(directory, range)) {
                 for (RocksIterator row = rows.iterator; row.isValid(); row.next()) {
                     byte[] key = row.key();
                     String name = new String(key, Long.BYTES, key.length - Long.BYTES, UTF_8);
@@ -282,22 +282,22 @@ public final class RocksDbStore implements EntryStore {
         files.close();
     }
 
-    private Rows open(EntryPath directory, NameRange names) throws RocksDBException {
+    private Rows open(EntryPath directory, NameRange range) throws RocksDBException {
         long stamp = moves.readLock();
         try {
             // A directory without an id has no entries.
             long id = ids.find(directory);
-            return new Rows(files.entries, first(id, names), end(id, names.prefix()));
+            return new Rows(files.entries, first(id, range), end(id, range.prefix()));
         } finally {
             moves.unlockRead(stamp);
         }
     }
 
-    private static byte[] first(long directory, NameRange names) {
-        byte[] first = DirectoryIds.key(directory, names.prefix());
-        if (names.from().isEmpty()) return first;
+    private static byte[] first(long directory, NameRange range) {
+        byte[] first = DirectoryIds.key(directory, range.prefix());
+        if (range.from().isEmpty()) return first;
         // No name contains NUL, so this is the first key after the name.
-        byte[] start = DirectoryIds.key(directory, names.inclusive() ? names.from() : names.from() + '\0');
+        byte[] start = DirectoryIds.key(directory, range.inclusive() ? range.from() : range.from() + '\0');
         return Arrays.compareUnsigned(start, first) > 0 ? start : first;
     }
 
@@ -341,8 +341,8 @@ public final class RocksDbStore implements EntryStore {
         try {
             if (closed) throw new IOException("filer store in " + files.directory + " is closed");
             return call.run();
-        } catch (RocksDBException failed) {
-            throw failure(failed);
+        } catch (RocksDBException e) {
+            throw failure(e);
         } finally {
             calls.decrement();
         }

@@ -67,14 +67,14 @@ public final class Subscription {
      * @param isStopped returns true once the subscription has ended
      * @throws IOException if the subscriber disconnected or the log cannot be read
      */
-    public void run(BooleanSupplier isOver) throws IOException {
+    public void run(BooleanSupplier isStopped) throws IOException {
         if (position != 0 && position < log.droppedUntilNanos()) {
             throw new LogTruncatedException(
                     "events after " + position + " are no longer retained; the filer only has events after "
                             + log.droppedUntilNanos() + ". Run a full comparison or copy, then follow from that point");
         }
         lastSentNanos = ticker.nanos() - HEARTBEAT_INTERVAL.toNanos();
-        while (!isOver.getAsBoolean()) {
+        while (!isStopped.getAsBoolean()) {
             // Check for the end time before reading, so that no event before it is missed.
             boolean isEndPast = request.getUntilNs() != 0 && isPast(request.getUntilNs());
             boolean hasRead = sendPage();
@@ -105,7 +105,7 @@ public final class Subscription {
         try {
             if (!hasRead) log.awaitAfter(position, POLL_TIMEOUT);
             else if (isPageSkipped && request.getSignature() != 0) ticker.sleep(OWN_EVENTS_POLL_INTERVAL);
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("filer is shutting down");
         }

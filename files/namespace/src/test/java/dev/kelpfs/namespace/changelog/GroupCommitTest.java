@@ -33,8 +33,8 @@ class GroupCommitTest {
                 if (!path.name().equals("first")) continue;
                 try {
                     othersWait.await();
-                } catch (InterruptedException interrupted) {
-                    throw new IOException(interrupted);
+                } catch (InterruptedException e) {
+                    throw new IOException(e);
                 }
             }
             super.apply(changes);
@@ -137,8 +137,8 @@ class GroupCommitTest {
         try {
             log.commit(change);
             return "made";
-        } catch (IOException failed) {
-            return String.valueOf(failed.getMessage());
+        } catch (IOException e) {
+            return String.valueOf(e.getMessage());
         }
     }
 }

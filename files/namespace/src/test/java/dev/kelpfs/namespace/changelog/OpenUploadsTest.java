@@ -68,8 +68,8 @@ class OpenUploadsTest {
     private static DataDeletion parse(byte[] record) {
         try {
             return DataDeletion.parseFrom(record);
-        } catch (IOException corrupt) {
-            throw new AssertionError(corrupt);
+        } catch (IOException e) {
+            throw new AssertionError(e);
         }
     }
 }

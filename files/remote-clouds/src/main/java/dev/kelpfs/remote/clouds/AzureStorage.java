@@ -79,9 +79,9 @@ final class AzureStorage implements RemoteStorage {
                         try {
                             endpoints.check(
                                     URI.create(request.getHttpRequest().getUrl().toString()));
-                        } catch (IOException rejected) {
+                        } catch (IOException e) {
                             // Omit the cause: the Azure client would retry the request if it saw an IOException.
-                            throw new IllegalStateException(rejected.getMessage());
+                            throw new IllegalStateException(e.getMessage());
                         }
                     }
                 })
@@ -98,18 +98,17 @@ final class AzureStorage implements RemoteStorage {
     private static <T> T call(String operation, Supplier<T> request) throws IOException {
         try {
             return request.get();
-        } catch (BlobStorageException rejected) {
-            String message = operation + " failed: " + rejected.getStatusCode() + " " + rejected.getErrorCode();
-            boolean isRejection =
-                    rejected.getStatusCode() < SERVER_ERROR && rejected.getStatusCode() != TOO_MANY_REQUESTS;
-            throw affectsAllObjects(rejected)
-                    ? new StorageUnavailableException(message, rejected, isRejection)
-                    : new IOException(message, rejected);
-        } catch (RuntimeException failed) {
+        } catch (BlobStorageException e) {
+            String message = operation + " failed: " + e.getStatusCode() + " " + e.getErrorCode();
+            boolean isRejection = e.getStatusCode() < SERVER_ERROR && e.getStatusCode() != TOO_MANY_REQUESTS;
+            throw affectsAllObjects(e)
+                    ? new StorageUnavailableException(message, e, isRejection)
+                    : new IOException(message, e);
+        } catch (RuntimeException e) {
             // The Azure SDK wraps connection errors in several ways, so report the root cause.
-            Throwable root = failed;
+            Throwable root = e;
             while (root.getCause() != null) root = root.getCause();
-            throw new StorageUnavailableException(operation + " failed: " + root, failed);
+            throw new StorageUnavailableException(operation + " failed: " + root, e);
         }
     }
 
@@ -188,9 +187,9 @@ final class AzureStorage implements RemoteStorage {
                     "lookup of " + name(bucket, key), () -> blob(bucket, key).getProperties());
             return Optional.of(new RemoteObject(
                     key, found.getBlobSize(), found.getLastModified().toEpochSecond(), unquoted(found.getETag())));
-        } catch (IOException failed) {
-            if (isMissing(failed)) return Optional.empty();
-            throw failed;
+        } catch (IOException e) {
+            if (isMissing(e)) return Optional.empty();
+            throw e;
         }
     }
 
@@ -253,9 +252,9 @@ final class AzureStorage implements RemoteStorage {
                             .beginCopy(blob(bucket, fromKey).getBlobUrl(), null)
                             .waitForCompletion(COPY_TIMEOUT));
             return find(bucket, toKey);
-        } catch (IOException failed) {
-            if (isMissing(failed)) return Optional.empty();
-            throw failed;
+        } catch (IOException e) {
+            if (isMissing(e)) return Optional.empty();
+            throw e;
         }
     }
 

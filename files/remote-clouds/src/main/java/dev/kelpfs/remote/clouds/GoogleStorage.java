@@ -140,22 +140,20 @@ final class GoogleStorage implements RemoteStorage {
     private static <T> T call(String operation, Request<T> request) throws IOException {
         try {
             return request.send();
-        } catch (HttpResponseException rejected) {
-            boolean hasReason = rejected instanceof GoogleJsonResponseException json && json.getDetails() != null;
-            String reason = hasReason
-                    ? ((GoogleJsonResponseException) rejected).getDetails().getMessage()
-                    : rejected.getStatusMessage();
-            String message = operation + " failed: " + rejected.getStatusCode() + " " + reason;
-            boolean isRejection =
-                    rejected.getStatusCode() < SERVER_ERROR && rejected.getStatusCode() != TOO_MANY_REQUESTS;
-            throw affectsAllObjects(rejected.getStatusCode())
-                    ? new StorageUnavailableException(message, rejected, isRejection)
-                    : new IOException(message, rejected);
-        } catch (ContentException content) {
-            throw new IOException(operation + " failed: " + content.getMessage(), content);
-        } catch (IOException failed) {
+        } catch (HttpResponseException e) {
+            boolean hasReason = e instanceof GoogleJsonResponseException json && json.getDetails() != null;
+            String reason =
+                    hasReason ? ((GoogleJsonResponseException) e).getDetails().getMessage() : e.getStatusMessage();
+            String message = operation + " failed: " + e.getStatusCode() + " " + reason;
+            boolean isRejection = e.getStatusCode() < SERVER_ERROR && e.getStatusCode() != TOO_MANY_REQUESTS;
+            throw affectsAllObjects(e.getStatusCode())
+                    ? new StorageUnavailableException(message, e, isRejection)
+                    : new IOException(message, e);
+        } catch (ContentException e) {
+            throw new IOException(operation + " failed: " + e.getMessage(), e);
+        } catch (IOException e) {
             // The connection or authentication failed.
-            throw new StorageUnavailableException(operation + " failed: " + failed.getMessage(), failed);
+            throw new StorageUnavailableException(operation + " failed: " + e.getMessage(), e);
         }
     }
 
@@ -203,9 +201,9 @@ final class GoogleStorage implements RemoteStorage {
                     () -> client.buckets()
                             .insert(project, new Bucket().setName(name))
                             .execute());
-        } catch (IOException rejected) {
+        } catch (IOException e) {
             // Bucket names are globally unique, so the existing bucket may belong to another account.
-            if (!isResponse(rejected, CONFLICT) || !buckets().contains(name)) throw rejected;
+            if (!isResponse(e, CONFLICT) || !buckets().contains(name)) throw e;
         }
     }
 
@@ -251,9 +249,9 @@ final class GoogleStorage implements RemoteStorage {
             return Optional.of(call(
                     "lookup of " + name(bucket, key),
                     () -> client.objects().get(bucket, key).execute()));
-        } catch (IOException failed) {
-            if (isResponse(failed, NOT_FOUND)) return Optional.empty();
-            throw failed;
+        } catch (IOException e) {
+            if (isResponse(e, NOT_FOUND)) return Optional.empty();
+            throw e;
         }
     }
 
@@ -301,8 +299,8 @@ final class GoogleStorage implements RemoteStorage {
         public InputStream getInputStream() throws IOException {
             try {
                 return bytes == 0 ? InputStream.nullInputStream() : content.open(0, bytes);
-            } catch (IOException unreadable) {
-                throw new ContentException(unreadable);
+            } catch (IOException e) {
+                throw new ContentException(e);
             }
         }
 
@@ -333,9 +331,9 @@ final class GoogleStorage implements RemoteStorage {
                 if (step.getDone()) return Optional.of(object(step.getResource()));
                 token = step.getRewriteToken();
             }
-        } catch (IOException failed) {
-            if (isResponse(failed, NOT_FOUND)) return Optional.empty();
-            throw failed;
+        } catch (IOException e) {
+            if (isResponse(e, NOT_FOUND)) return Optional.empty();
+            throw e;
         }
     }
 
@@ -345,8 +343,8 @@ final class GoogleStorage implements RemoteStorage {
             call(
                     "deletion of " + name(bucket, key),
                     () -> client.objects().delete(bucket, key).execute());
-        } catch (IOException failed) {
-            if (!isResponse(failed, NOT_FOUND)) throw failed;
+        } catch (IOException e) {
+            if (!isResponse(e, NOT_FOUND)) throw e;
         }
     }
 

@@ -86,8 +86,8 @@ final class S3Storage implements RemoteStorage {
                                 Context.BeforeTransmission request, ExecutionAttributes attributes) {
                             try {
                                 endpoints.check(request.httpRequest().getUri());
-                            } catch (IOException rejected) {
-                                throw SdkClientException.create(rejected.getMessage(), rejected);
+                            } catch (IOException e) {
+                                throw SdkClientException.create(e.getMessage(), e);
                             }
                         }
                     }));
@@ -98,14 +98,14 @@ final class S3Storage implements RemoteStorage {
     private static <T> T call(String operation, Supplier<T> request) throws IOException {
         try {
             return request.get();
-        } catch (SdkException failed) {
-            String message = operation + " failed: " + failed.getMessage();
-            boolean isRejection = failed instanceof S3Exception response && response.statusCode() < SERVER_ERROR;
-            throw affectsAllObjects(failed)
-                    ? new StorageUnavailableException(message, failed, isRejection)
-                    : new IOException(message, failed);
-        } catch (UncheckedIOException failed) {
-            Throwable cause = Objects.requireNonNull(failed.getCause());
+        } catch (SdkException e) {
+            String message = operation + " failed: " + e.getMessage();
+            boolean isRejection = e instanceof S3Exception response && response.statusCode() < SERVER_ERROR;
+            throw affectsAllObjects(e)
+                    ? new StorageUnavailableException(message, e, isRejection)
+                    : new IOException(message, e);
+        } catch (UncheckedIOException e) {
+            Throwable cause = Objects.requireNonNull(e.getCause());
             throw new IOException(operation + " failed: " + cause.getMessage(), cause);
         }
     }
@@ -154,8 +154,8 @@ final class S3Storage implements RemoteStorage {
                         if (needsLocationConstraint)
                             request.createBucketConfiguration(place -> place.locationConstraint(settings.region()));
                     }));
-        } catch (IOException failed) {
-            if (!(failed.getCause() instanceof BucketAlreadyOwnedByYouException)) throw failed;
+        } catch (IOException e) {
+            if (!(e.getCause() instanceof BucketAlreadyOwnedByYouException)) throw e;
         }
     }
 
@@ -197,9 +197,9 @@ final class S3Storage implements RemoteStorage {
                     () -> client.headObject(request -> request.bucket(bucket).key(key)));
             return Optional.of(new RemoteObject(
                     key, found.contentLength(), found.lastModified().getEpochSecond(), unquoted(found.eTag())));
-        } catch (IOException failed) {
-            if (isMissing(failed)) return Optional.empty();
-            throw failed;
+        } catch (IOException e) {
+            if (isMissing(e)) return Optional.empty();
+            throw e;
         }
     }
 
@@ -241,8 +241,8 @@ final class S3Storage implements RemoteStorage {
                 () -> {
                     try {
                         return bytes == 0 ? InputStream.nullInputStream() : content.open(offset, bytes);
-                    } catch (IOException unreadable) {
-                        throw new UncheckedIOException(unreadable);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
                     }
                 },
                 bytes,
@@ -286,8 +286,8 @@ final class S3Storage implements RemoteStorage {
                         "abort of the failed upload of " + name(bucket, key),
                         () -> client.abortMultipartUpload(
                                 request -> request.bucket(bucket).key(key).uploadId(upload)));
-            } catch (IOException abortFailure) {
-                failed.addSuppressed(abortFailure);
+            } catch (IOException e) {
+                failed.addSuppressed(e);
             }
             throw failed;
         }
@@ -303,9 +303,9 @@ final class S3Storage implements RemoteStorage {
                             .destinationBucket(bucket)
                             .destinationKey(toKey)));
             return find(bucket, toKey);
-        } catch (IOException failed) {
-            if (isMissing(failed)) return Optional.empty();
-            throw failed;
+        } catch (IOException e) {
+            if (isMissing(e)) return Optional.empty();
+            throw e;
         }
     }
 
@@ -315,8 +315,8 @@ final class S3Storage implements RemoteStorage {
             call(
                     "deletion of " + name(bucket, key),
                     () -> client.deleteObject(request -> request.bucket(bucket).key(key)));
-        } catch (IOException failed) {
-            if (!isMissing(failed)) throw failed;
+        } catch (IOException e) {
+            if (!isMissing(e)) throw e;
         }
     }
 

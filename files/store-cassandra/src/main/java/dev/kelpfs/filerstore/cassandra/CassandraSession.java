@@ -63,13 +63,13 @@ final class CassandraSession implements AutoCloseable {
         }
         try {
             return new CassandraSession(builder.build(), description);
-        } catch (InvalidKeyspaceException missing) {
+        } catch (InvalidKeyspaceException e) {
             throw new IOException(
                     description + ": the keyspace does not exist. Create it first, for example with CREATE KEYSPACE "
                             + keyspace + " WITH replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 3};",
-                    missing);
-        } catch (DriverException | IllegalStateException failed) {
-            throw new IOException("cannot connect to " + description + ": " + reason(failed), failed);
+                    e);
+        } catch (DriverException | IllegalStateException e) {
+            throw new IOException("cannot connect to " + description + ": " + reason(e), e);
         }
     }
 
@@ -104,9 +104,9 @@ final class CassandraSession implements AutoCloseable {
             int port = hasPort ? Integer.parseInt(host.substring(colon + 1)) : DEFAULT_PORT;
             if (port > 0 && port <= MAX_PORT)
                 return new InetSocketAddress(hasPort ? host.substring(0, colon) : host, port);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             throw new ConfigurationException(
-                    settings.key("hosts") + " must contain addresses such as db1:9042, got " + host, notANumber);
+                    settings.key("hosts") + " must contain addresses such as db1:9042, got " + host, e);
         }
         throw new ConfigurationException(
                 "ports in " + settings.key("hosts") + " must be between 1 and " + MAX_PORT + ", got " + host);

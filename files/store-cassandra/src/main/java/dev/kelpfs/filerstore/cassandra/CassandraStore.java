@@ -58,8 +58,8 @@ final class CassandraStore implements FilerStore {
         ResultSet found = execute(table.list(directory, from, inclusive, limit));
         try {
             found.forEach(row -> rows.add(new Row(row.getString(0), bytes(row.getByteBuffer(1)))));
-        } catch (DriverException failed) {
-            throw session.failure(failed);
+        } catch (DriverException e) {
+            throw session.failure(e);
         }
         return rows;
     }
@@ -67,8 +67,8 @@ final class CassandraStore implements FilerStore {
     private ResultSet execute(BoundStatement statement) throws IOException {
         try {
             return session.cql.execute(statement);
-        } catch (DriverException failed) {
-            throw session.failure(failed);
+        } catch (DriverException e) {
+            throw session.failure(e);
         }
     }
 
@@ -94,10 +94,10 @@ final class CassandraStore implements FilerStore {
                 inFlight.add(session.cql.executeAsync(table.change(change)));
             }
             while (!inFlight.isEmpty()) inFlight.remove().toCompletableFuture().join();
-        } catch (CompletionException failed) {
-            throw session.failure(failed.getCause() == null ? failed : failed.getCause());
-        } catch (DriverException failed) {
-            throw session.failure(failed);
+        } catch (CompletionException e) {
+            throw session.failure(e.getCause() == null ? e : e.getCause());
+        } catch (DriverException e) {
+            throw session.failure(e);
         }
     }
 

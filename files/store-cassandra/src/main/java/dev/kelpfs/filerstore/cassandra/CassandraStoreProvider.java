@@ -22,9 +22,9 @@ public final class CassandraStoreProvider implements FilerStoreProvider {
             UnlistedDirectories unlisted = UnlistedDirectories.of(settings);
             return new CassandraStore(
                     session, CassandraTable.open(session, settings.type().equals("cassandra2"), unlisted), unlisted);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             session.close();
-            throw failed;
+            throw e;
         }
     }
 }

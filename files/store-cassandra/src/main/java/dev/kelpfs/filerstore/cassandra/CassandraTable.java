@@ -77,15 +77,15 @@ final class CassandraTable {
             try {
                 session.cql.execute(create);
                 return new CassandraTable(session, hasHash, unlisted);
-            } catch (DriverException createFailure) {
-                createFailure.addSuppressed(missing);
+            } catch (DriverException e) {
+                e.addSuppressed(missing);
                 throw new IOException(
                         session + ": table filemeta is missing or has different columns, and could not be created: "
-                                + createFailure.getMessage() + ". Run: " + create + ";",
-                        createFailure);
+                                + e.getMessage() + ". Run: " + create + ";",
+                        e);
             }
-        } catch (DriverException failed) {
-            throw session.failure(failed);
+        } catch (DriverException e) {
+            throw session.failure(e);
         }
     }
 

@@ -97,8 +97,8 @@ final class EtcdConnections implements AutoCloseable {
         try {
             Duration timeout = text.isEmpty() ? DEFAULT_TIMEOUT : DurationText.parse(text);
             if (timeout.isPositive() && timeout.compareTo(MAX_TIMEOUT) <= 0) return timeout;
-        } catch (IllegalArgumentException invalid) {
-            throw new ConfigurationException(settings.key("timeout") + ": " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationException(settings.key("timeout") + ": " + e.getMessage(), e);
         }
         throw new ConfigurationException(settings.key("timeout") + " must be positive and at most 1m, got " + text);
     }
@@ -154,19 +154,18 @@ final class EtcdConnections implements AutoCloseable {
                     isNewToken = true;
                 }
                 return call.apply(withOptions(KVGrpc.newBlockingStub(channel), sent));
-            } catch (StatusRuntimeException failed) {
+            } catch (StatusRuntimeException e) {
                 boolean isTokenStale =
-                        !isNewToken && (isAuthDisabled || !sent.isEmpty()) && rejectsToken(failed.getStatus());
-                boolean isUnavailable = failed.getStatus().getCode() == Status.Code.UNAVAILABLE
+                        !isNewToken && (isAuthDisabled || !sent.isEmpty()) && rejectsToken(e.getStatus());
+                boolean isUnavailable = e.getStatus().getCode() == Status.Code.UNAVAILABLE
                         && ticker.since(begin).compareTo(RETRY_TIMEOUT) < 0;
                 // A member that lost power times out instead of refusing connections, so switch to the next member for
                 // later calls.
-                if (failed.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED)
-                    member = (current + 1) % members.size();
-                if (!isTokenStale && !isUnavailable) throw failure(failed);
+                if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) member = (current + 1) % members.size();
+                if (!isTokenStale && !isUnavailable) throw failure(e);
                 token = "";
                 isAuthDisabled = false;
-                if (isUnavailable) failOver(current, failed);
+                if (isUnavailable) failOver(current, e);
             }
         }
     }
@@ -177,9 +176,8 @@ final class EtcdConnections implements AutoCloseable {
             return withOptions(AuthGrpc.newBlockingStub(channel), "")
                     .authenticate(login)
                     .getToken();
-        } catch (StatusRuntimeException rejected) {
-            if (!String.valueOf(rejected.getStatus().getDescription()).contains("authentication is not enabled"))
-                throw rejected;
+        } catch (StatusRuntimeException e) {
+            if (!String.valueOf(e.getStatus().getDescription()).contains("authentication is not enabled")) throw e;
             isAuthDisabled = true;
             return "";
         }
@@ -210,7 +208,7 @@ final class EtcdConnections implements AutoCloseable {
         members.get(next).resetConnectBackoff();
         try {
             TimeUnit.MILLISECONDS.sleep(RETRY_BACKOFF_MILLIS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure(failed);
         }

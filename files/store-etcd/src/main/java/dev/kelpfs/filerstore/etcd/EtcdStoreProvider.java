@@ -21,9 +21,9 @@ public final class EtcdStoreProvider implements FilerStoreProvider {
         EtcdConnections connections = EtcdConnections.open(settings);
         try {
             return EtcdStore.open(connections, new EtcdKeys(settings.text("key_prefix", DEFAULT_PREFIX)));
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             connections.close();
-            throw failed;
+            throw e;
         }
     }
 }

@@ -71,7 +71,8 @@ final class EtcdTransactions {
             // Do not remember this value, or the next transaction would match it and overwrite the other filer's
             // changes.
             if (found.isEmpty() || !found.get().startsWith(owner)) {
-                throw new IOException("fenced: another filer is now writing to the metadata store " + connections + "; stop one of the two filers");
+                throw new IOException("fenced: another filer is now writing to the metadata store " + connections
+                        + "; stop one of the two filers");
             }
             last = found;
             // If the key holds this transaction's number, it succeeded and the response was lost. Otherwise an earlier

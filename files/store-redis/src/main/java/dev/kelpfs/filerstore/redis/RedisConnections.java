@@ -100,8 +100,8 @@ final class RedisConnections implements AutoCloseable {
                             new PooledConnectionProvider(servers.iterator().next(), client, pool),
                             false);
             };
-        } catch (JedisException failed) {
-            throw new IOException("cannot connect to " + description + ": " + reason(failed), failed);
+        } catch (JedisException e) {
+            throw new IOException("cannot connect to " + description + ": " + reason(e), e);
         }
     }
 
@@ -134,9 +134,9 @@ final class RedisConnections implements AutoCloseable {
         try {
             for (String text : texts.isEmpty() ? List.of("localhost:6379") : texts)
                 addresses.add(HostAndPort.from(text));
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             throw new ConfigurationException(
-                    settings.key(key) + " must be an address such as localhost:6379, got " + texts, invalid);
+                    settings.key(key) + " must be an address such as localhost:6379, got " + texts, e);
         }
         return addresses;
     }
@@ -161,12 +161,12 @@ final class RedisConnections implements AutoCloseable {
         for (int attempt = 1; ; attempt++) {
             try {
                 return call.get();
-            } catch (JedisConnectionException | JedisRedirectionException | JedisClusterOperationException broken) {
-                if (ticker.since(start).compareTo(RETRY_TIMEOUT) >= 0) throw failure(broken);
+            } catch (JedisConnectionException | JedisRedirectionException | JedisClusterOperationException e) {
+                if (ticker.since(start).compareTo(RETRY_TIMEOUT) >= 0) throw failure(e);
                 resetConnections();
-                if (attempt >= IMMEDIATE_ATTEMPTS) pause(broken);
-            } catch (JedisException rejected) {
-                throw failure(rejected);
+                if (attempt >= IMMEDIATE_ATTEMPTS) pause(e);
+            } catch (JedisException e) {
+                throw failure(e);
             }
         }
     }
@@ -174,7 +174,7 @@ final class RedisConnections implements AutoCloseable {
     private void pause(JedisException broken) throws IOException {
         try {
             TimeUnit.MILLISECONDS.sleep(RETRY_BACKOFF_MILLIS);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure(broken);
         }
@@ -200,7 +200,7 @@ final class RedisConnections implements AutoCloseable {
         String memory;
         try {
             memory = new String((byte[]) commands.sendCommand(Command.INFO, "memory"), US_ASCII);
-        } catch (JedisException unknown) {
+        } catch (JedisException e) {
             // Skip the check: either the server is unreachable, which the next call will report, or this user may not
             // run INFO.
             return;
@@ -213,7 +213,8 @@ final class RedisConnections implements AutoCloseable {
 
     IOException failure(JedisException failed) {
         String advice = isFull(failed)
-                ? " Redis is full: raise its maxmemory or delete files (change log events keep using space" + " for one day)"
+                ? " Redis is full: raise its maxmemory or delete files (change log events keep using space"
+                        + " for one day)"
                 : "";
         return new IOException("filer metadata store (" + description + ") failed: " + reason(failed) + advice, failed);
     }

@@ -98,13 +98,13 @@ final class RedisStore implements FilerStore {
         byte[] next = from.getBytes(UTF_8);
         boolean included = inclusive;
         while (rows.size() < limit) {
-            int wanted = limit - rows.size();
+            int remaining = limit - rows.size();
             byte[] start = next;
             boolean includesStart = included;
             List<byte[]> found = connections.withRetries(
-                    () -> names.next(connections.commands(), set, start, includesStart, wanted));
+                    () -> names.next(connections.commands(), set, start, includesStart, remaining));
             addRows(directory, found, rows);
-            if (found.size() < wanted) break;
+            if (found.size() < remaining) break;
             next = found.getLast();
             included = false;
         }
@@ -144,7 +144,7 @@ final class RedisStore implements FilerStore {
         return connections.withRetries(() -> {
             try {
                 return pipelined(commands);
-            } catch (RuntimeException failed) {
+            } catch (RuntimeException e) {
                 // Fall back to individual commands: the pipeline does not follow redirects for migrating keys, and can
                 // throw any exception when a connection is lost.
                 return commands.stream()
@@ -169,10 +169,10 @@ final class RedisStore implements FilerStore {
      */
     private void removeExpiredName(String directory, String name, byte[] member) throws IOException {
         if (connections.isCluster()) return;
-        List<byte[]> places = List.of(keys.row(directory, name), keys.names(directory));
+        List<byte[]> scriptKeys = List.of(keys.row(directory, name), keys.names(directory));
         List<byte[]> arguments = List.of(names.remove().getRaw(), member);
         connections.withRetries(
-                () -> Optional.ofNullable(connections.commands().eval(REMOVE_NAME_SCRIPT, places, arguments)));
+                () -> Optional.ofNullable(connections.commands().eval(REMOVE_NAME_SCRIPT, scriptKeys, arguments)));
     }
 
     @Override
@@ -263,8 +263,8 @@ final class RedisStore implements FilerStore {
         try {
             transactions.ifPresent(RedisTransactions::close);
             connections.close();
-        } catch (JedisException failed) {
-            throw connections.failure(failed);
+        } catch (JedisException e) {
+            throw connections.failure(e);
         }
     }
 

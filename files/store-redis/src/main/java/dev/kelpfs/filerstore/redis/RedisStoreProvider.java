@@ -26,9 +26,9 @@ public final class RedisStoreProvider implements FilerStoreProvider {
         try {
             connections.requireNoEviction();
             return new RedisStore(connections, keys, names, UnlistedDirectories.of(settings));
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             connections.close();
-            throw failed;
+            throw e;
         }
     }
 }

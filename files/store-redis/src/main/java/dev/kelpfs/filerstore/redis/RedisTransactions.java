@@ -90,8 +90,8 @@ final class RedisTransactions {
     private void takeOver(Connection connection) {
         try {
             execute(connection, setOwner());
-        } catch (JedisDataException rejected) {
-            if (!RedisConnections.isFull(rejected)) throw rejected;
+        } catch (JedisDataException e) {
+            if (!RedisConnections.isFull(e)) throw e;
             execute(connection, allowOomScript(ANY_OWNER, List.of(setOwner())));
         }
     }
@@ -134,8 +134,8 @@ final class RedisTransactions {
             if (!allowOom || !RedisConnections.isFull(failed)) throw connections.failure(failed);
             try {
                 runAllowingOom(commands);
-            } catch (JedisException rejected) {
-                failed.addSuppressed(rejected);
+            } catch (JedisException e) {
+                failed.addSuppressed(e);
                 throw connections.failure(failed);
             }
         }
@@ -148,11 +148,11 @@ final class RedisTransactions {
     private void runAllowingOom(List<CommandArguments> commands) {
         try (Connection connection = connections.connection()) {
             if (execute(connection, allowOomScript(owner, commands)).equals(0L)) throw fenced();
-        } catch (JedisConnectionException unknown) {
+        } catch (JedisConnectionException e) {
             // Change the owner id, so that the script fails if it arrives late, after other transactions.
             previous = Optional.of(owner);
             owner = newOwner();
-            throw unknown;
+            throw e;
         }
     }
 
@@ -195,7 +195,7 @@ final class RedisTransactions {
             if (ticker.since(readyNanos).compareTo(ASSUME_HEALTHY_FOR) < 0) return last;
             try {
                 if (isOwner(last)) return last;
-            } catch (JedisException broken) {
+            } catch (JedisException e) {
                 // The server may have restarted.
             }
             drop(last);
@@ -214,9 +214,9 @@ final class RedisTransactions {
         Connection connection = connections.connection();
         try {
             if (isOwner(connection)) return connection;
-        } catch (JedisException failed) {
+        } catch (JedisException e) {
             drop(connection);
-            throw failed;
+            throw e;
         }
         drop(connection);
         throw fenced();
@@ -251,6 +251,7 @@ final class RedisTransactions {
     }
 
     private static JedisDataException fenced() {
-        return new JedisDataException("fenced: another filer is now writing to this database; stop one of the two filers");
+        return new JedisDataException(
+                "fenced: another filer is now writing to this database; stop one of the two filers");
     }
 }

@@ -59,9 +59,9 @@ final class SqlStore implements FilerStore {
         try {
             store.withConnection(connection -> store.tables.findOrCreate(connection, Tables.MAIN));
             return store;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             connections.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -72,8 +72,8 @@ final class SqlStore implements FilerStore {
     private <T> T withConnection(Call<T> call) throws IOException {
         try (Connection connection = connections.getConnection()) {
             return call.run(connection);
-        } catch (SQLException failed) {
-            throw new IOException("filer metadata store (" + place + ") failed: " + failed.getMessage(), failed);
+        } catch (SQLException e) {
+            throw new IOException("filer metadata store (" + place + ") failed: " + e.getMessage(), e);
         }
     }
 
@@ -202,9 +202,9 @@ final class SqlStore implements FilerStore {
                 for (Map.Entry<String, List<Object[]>> each : statements.entrySet())
                     run(connection, each.getKey(), each.getValue());
                 connection.commit();
-            } catch (SQLException failed) {
+            } catch (SQLException e) {
                 connection.rollback();
-                throw failed;
+                throw e;
             } finally {
                 connection.setAutoCommit(true);
             }

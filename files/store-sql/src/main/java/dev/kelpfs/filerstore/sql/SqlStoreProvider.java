@@ -59,9 +59,9 @@ public final class SqlStoreProvider implements FilerStoreProvider {
                     hasBucketTables ? settings.configuration().text("filer.options.buckets_folder", "/buckets") : "";
             return SqlStore.open(
                     connections, address.description(), new Tables(dialect, buckets, settings.text("createTable", "")));
-        } catch (PoolInitializationException failed) {
-            Throwable cause = failed.getCause() == null ? failed : failed.getCause();
-            throw new IOException("cannot connect to " + address.description() + ": " + cause.getMessage(), failed);
+        } catch (PoolInitializationException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
+            throw new IOException("cannot connect to " + address.description() + ": " + cause.getMessage(), e);
         }
     }
 

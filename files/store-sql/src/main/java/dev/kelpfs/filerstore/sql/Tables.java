@@ -94,10 +94,10 @@ final class Tables {
         String collation = dialect != Dialect.MYSQL ? "" : text(connection, """
                 SELECT collation_name FROM information_schema.collations
                 WHERE collation_name IN ('utf8mb4_nopad_bin', 'utf8mb4_0900_bin') ORDER BY 1 DESC""").orElse("utf8mb4_bin");
-        String wanted = statement.isBlank()
+        String createSql = statement.isBlank()
                 ? dialect.create(name, collation)
                 : statement.replace("%[1]s", name).replace("%s", name);
-        try (PreparedStatement create = connection.prepareStatement(wanted)) {
+        try (PreparedStatement create = connection.prepareStatement(createSql)) {
             create.execute();
         }
         return find(connection, name)

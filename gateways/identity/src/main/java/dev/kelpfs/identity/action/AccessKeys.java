@@ -102,7 +102,7 @@ final class AccessKeys {
                 .filter(name -> name.account().equals(files.account().separate()))
                 .map(AccountName::name)
                 .orElseThrow(() -> IamError.NO_SUCH_ENTITY.failure("no active access key " + id));
-        Optional<Instant> last = identities.uses().lastUsed(id);
+        Optional<Instant> last = identities.keyUsage().lastUsed(id);
         Users.writeName(response, user).open("AccessKeyLastUsed", used -> {
             last.ifPresent(time -> used.time("LastUsedDate", time));
             used.text("ServiceName", last.isEmpty() ? "N/A" : "s3").text("Region", "N/A");

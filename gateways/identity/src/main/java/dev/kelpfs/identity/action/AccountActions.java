@@ -54,9 +54,9 @@ final class AccountActions {
         all.putAll(groupActions(groups));
         all.putAll(policyActions(policies));
         all.putAll(roleActions(roles));
-        all.putAll(holderActions("User", HeldPolicies.users(files)));
-        all.putAll(holderActions("Group", HeldPolicies.groups(files)));
-        all.putAll(holderActions("Role", HeldPolicies.roles(files)));
+        all.putAll(holderActions("User", EntityPolicies.users(files)));
+        all.putAll(holderActions("Group", EntityPolicies.groups(files)));
+        all.putAll(holderActions("Role", EntityPolicies.roles(files)));
         all.putAll(stubActions());
         Simulation simulation = new Simulation(identities, dependencies.kinds, files.account());
         all.put("SimulatePrincipalPolicy", simulation::simulatePrincipal);
@@ -176,7 +176,7 @@ final class AccountActions {
                 entry("ListRoleTags", roles::tags));
     }
 
-    private static Map<String, Action> holderActions(String entityType, HeldPolicies<? extends Message> policies) {
+    private static Map<String, Action> holderActions(String entityType, EntityPolicies<? extends Message> policies) {
         return Map.ofEntries(
                 entry("Attach" + entityType + "Policy", policies::attach),
                 entry("Detach" + entityType + "Policy", policies::detach),

@@ -20,7 +20,7 @@ record AccountSummary(IamFiles files) {
             "GroupsPerUserQuota",
             Groups.MAX_GROUPS_PER_USER,
             "AttachedPoliciesPerUserQuota",
-            HeldPolicies.MAX_ATTACHED,
+            EntityPolicies.MAX_ATTACHED,
             "VersionsPerPolicyQuota",
             ManagedPolicies.MAX_VERSIONS);
 

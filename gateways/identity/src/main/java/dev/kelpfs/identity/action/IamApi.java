@@ -92,7 +92,7 @@ public final class IamApi {
         String[] role = call.form().text("RoleArn").split(":", 6);
         return role.length == 6 && dependencies.identities().get().isSeparate(role[4])
                 ? IamAccount.separate(role[4])
-                : IamAccount.COMMON;
+                : IamAccount.DEFAULT;
     }
 
     /**
@@ -113,8 +113,8 @@ public final class IamApi {
         String document = ResponseDocument.of(call.service(), call.action(), requestId, response -> {
             try {
                 action.run(call, response);
-            } catch (IOException unreachable) {
-                failed[0] = unreachable;
+            } catch (IOException e) {
+                failed[0] = e;
             }
         });
         if (failed[0] != null) throw failed[0];

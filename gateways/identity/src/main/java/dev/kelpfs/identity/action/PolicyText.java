@@ -44,8 +44,8 @@ final class PolicyText {
             policy.requireValidConditions();
             policy.requireDistinctStatements();
             return policy;
-        } catch (IllegalArgumentException invalid) {
-            throw IamError.MALFORMED_POLICY.failure("invalid policy: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw IamError.MALFORMED_POLICY.failure("invalid policy: " + e.getMessage());
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-/** IAM actions on roles, which callers assume temporarily. Role policies are handled by {@link HeldPolicies}. */
+/** IAM actions on roles, which callers assume temporarily. Role policies are handled by {@link EntityPolicies}. */
 final class Roles {
     static final String NAME = "RoleName";
     static final int MAX_NAME_LENGTH = 64;

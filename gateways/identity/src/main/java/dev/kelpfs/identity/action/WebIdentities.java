@@ -68,7 +68,7 @@ final class WebIdentities {
         Optional<Role> role = form.text("RoleArn").isEmpty()
                 ? Optional.empty()
                 : Optional.of(requireTrustingRole(call, claims, keys, session.getTagsCount() > 0));
-        sessions.limit(session, form, role.map(IamAccount::of).orElse(IamAccount.COMMON));
+        sessions.limit(session, form, role.map(IamAccount::of).orElse(IamAccount.DEFAULT));
         if (role.isPresent())
             session.setRole(role.get().name()).setRoleId(role.get().id());
         else session.addAllGrantedPolicyNames(granted(claims));
@@ -85,18 +85,18 @@ final class WebIdentities {
             return tokens.check(token, issuer -> {
                 try {
                     return providers.find(issuer).map(Providers::trusted);
-                } catch (IOException unreachable) {
-                    throw new UncheckedIOException(unreachable);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
                 }
             });
-        } catch (TokenException rejected) {
-            throw switch (rejected.problem()) {
-                case INVALID -> IamError.INVALID_IDENTITY_TOKEN.failure(String.valueOf(rejected.getMessage()));
-                case EXPIRED -> IamError.EXPIRED_IDENTITY_TOKEN.failure(String.valueOf(rejected.getMessage()));
-                case NO_KEYS -> IamError.PROVIDER_UNREACHABLE.failure(String.valueOf(rejected.getMessage()));
+        } catch (TokenException e) {
+            throw switch (e.problem()) {
+                case INVALID -> IamError.INVALID_IDENTITY_TOKEN.failure(String.valueOf(e.getMessage()));
+                case EXPIRED -> IamError.EXPIRED_IDENTITY_TOKEN.failure(String.valueOf(e.getMessage()));
+                case NO_KEYS -> IamError.PROVIDER_UNREACHABLE.failure(String.valueOf(e.getMessage()));
             };
-        } catch (UncheckedIOException unreachable) {
-            throw unreachable.getCause();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 

@@ -84,8 +84,8 @@ final class BucketDenials {
                     .onlyDenials();
             return new CacheEntry(
                     denials.isEmpty() ? PolicySet.NONE : new PolicySet(List.of(denials)), owner, expiresAt);
-        } catch (IOException unreachable) {
-            throw new UncheckedIOException(unreachable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

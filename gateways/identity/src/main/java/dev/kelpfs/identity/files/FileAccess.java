@@ -141,8 +141,8 @@ public final class FileAccess {
                     .map(Map.Entry::getValue)
                     .map(ByteString::toStringUtf8)
                     .toList();
-        } catch (IOException unreachable) {
-            throw new UncheckedIOException(unreachable);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

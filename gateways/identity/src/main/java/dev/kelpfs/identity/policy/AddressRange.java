@@ -57,7 +57,7 @@ final class AddressRange {
         if (!text.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}|[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*")) return new byte[0];
         try {
             return InetAddress.getByName(text).getAddress();
-        } catch (UnknownHostException noAddress) {
+        } catch (UnknownHostException e) {
             return new byte[0];
         }
     }

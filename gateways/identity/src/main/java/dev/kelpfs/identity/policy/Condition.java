@@ -207,7 +207,7 @@ record Condition(
     private static Optional<BigDecimal> number(String text) {
         try {
             return Optional.of(new BigDecimal(text));
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException e) {
             return Optional.empty();
         }
     }
@@ -219,7 +219,7 @@ record Condition(
             boolean isDay = text.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}");
             return Optional.of(
                     OffsetDateTime.parse(isDay ? text + "T00:00:00Z" : text).toInstant());
-        } catch (DateTimeParseException noTime) {
+        } catch (DateTimeParseException e) {
             return Optional.empty();
         }
     }

@@ -23,8 +23,8 @@ final class JsonValues {
         try {
             JsonFormat.parser().merge(json, document);
             return document.build();
-        } catch (InvalidProtocolBufferException invalid) {
-            throw new IllegalArgumentException("not a JSON object: " + invalid.getMessage(), invalid);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("not a JSON object: " + e.getMessage(), e);
         }
     }
 

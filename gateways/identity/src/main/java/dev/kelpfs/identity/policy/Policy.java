@@ -129,8 +129,8 @@ public final class Policy {
     private static Policy stored(String json, Kind kind, Consumer<String> problems) {
         try {
             return read(json, kind, problem -> problems.accept(problem + "; ignoring the affected Allow statements"));
-        } catch (IllegalArgumentException invalid) {
-            problems.accept(invalid.getMessage() + "; denying all requests");
+        } catch (IllegalArgumentException e) {
+            problems.accept(e.getMessage() + "; denying all requests");
             return DENY_ALL;
         }
     }

@@ -144,9 +144,8 @@ public final class AuthorizationCodeFlow {
                                         .orElse(""));
             }
             return checked(client, text(json, "id_token"), text(json, "refresh_token"));
-        } catch (ParseException malformed) {
-            throw new IOException(
-                    site.tokens() + " returned status " + response.status() + " with a non-JSON body", malformed);
+        } catch (ParseException e) {
+            throw new IOException(site.tokens() + " returned status " + response.status() + " with a non-JSON body", e);
         }
     }
 

@@ -45,8 +45,8 @@ public record LoginAttempt(String secret, URI redirectUri) {
     private static byte[] sha256(String text) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JVM must support SHA-256", impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM must support SHA-256", e);
         }
     }
 

@@ -38,8 +38,8 @@ record ProviderEndpoints(URI login, URI tokens, boolean supportsBasicAuth) {
                     parseHttpUrl(JSONObjectUtils.getString(json, "authorization_endpoint")),
                     requireSafeUrl(configuration, JSONObjectUtils.getString(json, "token_endpoint")),
                     authMethods == null || authMethods.contains(BASIC));
-        } catch (ParseException | IllegalArgumentException malformed) {
-            throw new IOException("cannot parse " + configuration + ": " + malformed.getMessage(), malformed);
+        } catch (ParseException | IllegalArgumentException e) {
+            throw new IOException("cannot parse " + configuration + ": " + e.getMessage(), e);
         }
     }
 

@@ -83,12 +83,12 @@ final class ProviderKeys {
         try {
             URI keys = provider.keys().isPresent() ? provider.keys().get() : discover(provider);
             return new CachedKeys(JWKSet.parse(documents.get(keys)).getKeys(), now, now);
-        } catch (IOException | ParseException | IllegalArgumentException failed) {
+        } catch (IOException | ParseException | IllegalArgumentException e) {
             LOG.warn(
                     "cannot fetch the keys of identity provider {}{}: {}",
                     provider.issuer(),
                     old.keys.isEmpty() ? "" : " (using cached keys)",
-                    failed.getMessage());
+                    e.getMessage());
             return new CachedKeys(old.keys, old.fetched, now);
         }
     }

@@ -86,8 +86,8 @@ public final class ProviderTokens {
                     .orElseThrow(() -> invalid("issuer " + issuer + " is not a registered provider"));
             if (!isSigned(signed, provider)) throw invalid("the signature does not match any key of " + issuer);
             return checked(signed.getJWTClaimsSet(), provider);
-        } catch (ParseException malformed) {
-            throw invalid("malformed JWT: " + malformed.getMessage());
+        } catch (ParseException e) {
+            throw invalid("malformed JWT: " + e.getMessage());
         }
     }
 
@@ -111,7 +111,7 @@ public final class ProviderTokens {
                     default -> false;
                 };
                 if (isVerified) return true;
-            } catch (JOSEException incompatibleKey) {
+            } catch (JOSEException e) {
                 // This key cannot have signed the token; for example, it uses a different curve.
             }
         }

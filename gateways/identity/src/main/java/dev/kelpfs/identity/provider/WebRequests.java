@@ -31,10 +31,10 @@ final class WebRequests {
                             "response from " + request.uri() + " exceeds " + MAX_RESPONSE_BYTES + " bytes");
                 return new Response(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
             }
-        } catch (IOException failed) {
+        } catch (IOException e) {
             // The JDK's exception has no message when the connection is refused.
-            throw failed.getMessage() == null ? new IOException(request.uri() + " is unreachable", failed) : failed;
-        } catch (InterruptedException interrupted) {
+            throw e.getMessage() == null ? new IOException(request.uri() + " is unreachable", e) : e;
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while requesting " + request.uri());
         }

@@ -51,7 +51,7 @@ public final class SessionToken {
         byte[] bytes;
         try {
             bytes = Base64.getUrlDecoder().decode(token);
-        } catch (IllegalArgumentException noBase64) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
         if (bytes.length <= MAC_BYTES) return Optional.empty();
@@ -61,7 +61,7 @@ public final class SessionToken {
             return Optional.empty();
         try {
             return Optional.of(IamSession.parseFrom(content));
-        } catch (InvalidProtocolBufferException newerFormat) {
+        } catch (InvalidProtocolBufferException e) {
             return Optional.empty();
         }
     }
@@ -84,8 +84,8 @@ public final class SessionToken {
             // A Mac must be initialized before it can be cloned.
             mac.init(new SecretKeySpec(new byte[1], ALGORITHM));
             return mac;
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("every JVM must support " + ALGORITHM, impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
         }
     }
 
@@ -100,8 +100,8 @@ public final class SessionToken {
             mac.init(new SecretKeySpec(key.getSecret().toByteArray(), ALGORITHM));
             mac.update((purpose + "\n").getBytes(StandardCharsets.UTF_8));
             return mac.doFinal(content);
-        } catch (GeneralSecurityException | CloneNotSupportedException impossible) {
-            throw new IllegalStateException("every JVM must support " + ALGORITHM, impossible);
+        } catch (GeneralSecurityException | CloneNotSupportedException e) {
+            throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
  * @param number the account number in ARNs; empty for callers without an account, as in Ceph
  */
 public record IamAccount(String separate, String number) {
-    public static final IamAccount COMMON = new IamAccount("", Principal.DEFAULT_ACCOUNT);
+    public static final IamAccount DEFAULT = new IamAccount("", Principal.DEFAULT_ACCOUNT);
     /**
      * Maximum number of records of each kind in an account with its own root user. The limit exists because such an
      * account may belong to a tenant, and every gateway keeps all accounts' records in memory.
@@ -29,11 +29,11 @@ public record IamAccount(String separate, String number) {
 
     public static IamAccount of(Identity caller) {
         if (caller.account().isSeparate()) return separate(caller.account().id());
-        return caller.principal().account().isEmpty() ? new IamAccount("", "") : COMMON;
+        return caller.principal().account().isEmpty() ? new IamAccount("", "") : DEFAULT;
     }
 
     public static IamAccount of(Role role) {
-        return role.account().isSeparate() ? separate(role.account().id()) : COMMON;
+        return role.account().isSeparate() ? separate(role.account().id()) : DEFAULT;
     }
 
     /**

@@ -47,7 +47,7 @@ public final class IamFiles {
 
     /** Creates an instance for the default account. */
     public IamFiles(FileTree files, InstantSource clock) {
-        this(files, clock, IamAccount.COMMON);
+        this(files, clock, IamAccount.DEFAULT);
     }
 
     public IamFiles(FileTree files, InstantSource clock, IamAccount account) {
@@ -147,15 +147,15 @@ public final class IamFiles {
                     .setPath(details.getPath().isEmpty() ? "/" : details.getPath())
                     .setCreated(details.getCreated() == 0 ? file.getAttributes().getCrtime() : details.getCreated())
                     .build();
-        } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException("attribute " + DETAILS + " of /etc/iam/…/" + file.getName() + " is corrupt", corrupt);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException("attribute " + DETAILS + " of /etc/iam/…/" + file.getName() + " is corrupt", e);
         }
     }
 
     static String text(FileTree files, Entry file) throws IOException {
         try (var content = StoredContent.of(files, file)) {
             return new String(content.readAll(), StandardCharsets.UTF_8);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading /etc/iam");
         }

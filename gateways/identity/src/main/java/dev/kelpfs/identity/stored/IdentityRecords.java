@@ -113,8 +113,8 @@ record IdentityRecords(FileTree files) {
         Struct.Builder file = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(json, file);
-        } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException(INLINE + " is not valid JSON: " + corrupt.getMessage(), corrupt);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException(INLINE + " is not valid JSON: " + e.getMessage(), e);
         }
         fields(file.getFieldsMap(), "policies").forEach((name, document) -> {
             boolean isKnown = all.getPoliciesList().stream()
@@ -140,8 +140,8 @@ record IdentityRecords(FileTree files) {
     private static String json(Value document) {
         try {
             return JsonFormat.printer().print(document);
-        } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("cannot serialize parsed JSON", impossible);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("cannot serialize parsed JSON", e);
         }
     }
 
@@ -163,9 +163,9 @@ record IdentityRecords(FileTree files) {
     private void merge(EntryPath directory, Entry file, Message.Builder record) throws IOException {
         try {
             JsonFormat.parser().ignoringUnknownFields().merge(IamFiles.text(files, file), record);
-        } catch (InvalidProtocolBufferException invalid) {
+        } catch (InvalidProtocolBufferException e) {
             record.clear();
-            LOG.error("ignoring invalid file {}: {}", directory.child(file.getName()), invalid.getMessage());
+            LOG.error("ignoring invalid file {}: {}", directory.child(file.getName()), e.getMessage());
         }
     }
 }

@@ -105,17 +105,17 @@ public enum InlinePolicies {
         try {
             JsonFormat.parser().merge(json, parsed);
             return parsed.build();
-        } catch (InvalidProtocolBufferException invalid) {
+        } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException(
-                    IdentityRecords.INLINE + " or a policy is not valid JSON: " + invalid.getMessage(), invalid);
+                    IdentityRecords.INLINE + " or a policy is not valid JSON: " + e.getMessage(), e);
         }
     }
 
     private static String json(Value value) {
         try {
             return JsonFormat.printer().omittingInsignificantWhitespace().print(value);
-        } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("cannot serialize parsed JSON", impossible);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("cannot serialize parsed JSON", e);
         }
     }
 

@@ -86,8 +86,8 @@ public final class KeyUsageTracker {
         IamKeyUses.Builder all = IamKeyUses.newBuilder();
         try {
             JsonFormat.parser().ignoringUnknownFields().merge(json, all);
-        } catch (InvalidProtocolBufferException corrupt) {
-            LOG.warn("ignoring an invalid file in {}: {}", DIRECTORY, corrupt.getMessage());
+        } catch (InvalidProtocolBufferException e) {
+            LOG.warn("ignoring an invalid file in {}: {}", DIRECTORY, e.getMessage());
         }
         return all.build();
     }
@@ -111,7 +111,7 @@ public final class KeyUsageTracker {
             Thread lastUsed = Thread.ofVirtual().name("kelp-key-uses").start(() -> writeLast(file));
             try {
                 lastUsed.join(FINAL_FLUSH_TIMEOUT);
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         };
@@ -120,8 +120,8 @@ public final class KeyUsageTracker {
     private void writeLast(EntryPath path) {
         try {
             write(path);
-        } catch (IOException unreachable) {
-            LOG.warn("failed to save the last minute of access key usage: {}", unreachable.getMessage());
+        } catch (IOException e) {
+            LOG.warn("failed to save the last minute of access key usage: {}", e.getMessage());
         }
     }
 
@@ -160,9 +160,9 @@ public final class KeyUsageTracker {
                 changes.put(path, file);
                 return path;
             });
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             isChanged = true;
-            throw failed;
+            throw e;
         }
     }
 }

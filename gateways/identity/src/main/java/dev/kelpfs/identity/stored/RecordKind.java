@@ -58,8 +58,8 @@ public final class RecordKind<M extends Message> {
                     Message.Builder record = builder.get();
                     try {
                         JsonFormat.parser().ignoringUnknownFields().merge(text, record);
-                    } catch (InvalidProtocolBufferException corrupt) {
-                        throw new IllegalArgumentException(corrupt.getMessage(), corrupt);
+                    } catch (InvalidProtocolBufferException e) {
+                        throw new IllegalArgumentException(e.getMessage(), e);
                     }
                     @SuppressWarnings("unchecked")
                     M built = (M) record.build();
@@ -71,8 +71,8 @@ public final class RecordKind<M extends Message> {
     private static String json(Message record) {
         try {
             return JsonFormat.printer().preservingProtoFieldNames().print(record);
-        } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("cannot serialize a record as JSON", impossible);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("cannot serialize a record as JSON", e);
         }
     }
 
@@ -97,8 +97,8 @@ public final class RecordKind<M extends Message> {
     M parse(String name, String text) throws IOException {
         try {
             return parser.apply(name, text);
-        } catch (IllegalArgumentException corrupt) {
-            throw new IOException(path(name) + " is invalid: " + corrupt.getMessage(), corrupt);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(path(name) + " is invalid: " + e.getMessage(), e);
         }
     }
 

@@ -57,13 +57,14 @@ public final class StoredIdentities implements Supplier<Identities> {
     private final IamFiles files;
     private final Identities configured;
     private final InstantSource clock;
-    private final CredentialGenerator newKeys;
-    private final KeyUsageTracker uses;
+    private final CredentialGenerator generator;
+    private final KeyUsageTracker keyUsage;
     /**
      * Negative cache: access keys not found in the filer, with the time of the lookup. Keeps a client with a stale key
      * from triggering a lookup on every request.
      */
-    private final Map<String, Instant> unknown = new ConcurrentHashMap<>();
+    private final Map<String, Instant> unknownKeys = new ConcurrentHashMap<>();
+
     @GuardedBy("this")
     private Consumer<AccessKey> announcer = _ -> {};
 
@@ -78,7 +79,7 @@ public final class StoredIdentities implements Supplier<Identities> {
      *
      * @param first the key created on first startup, as long as no other identities exist
      * @param expiry when the next service account expires, in epoch seconds
-     * @param signing the session signing keys
+     * @param signingKeys the session signing keys
      * @param sessions sessions seen since this snapshot was loaded, by token
      * @param loads the number of loads so far
      */
@@ -86,7 +87,7 @@ public final class StoredIdentities implements Supplier<Identities> {
             Identities all,
             Optional<AccessKey> first,
             long expiry,
-            List<IamSessionKey> signing,
+            List<IamSessionKey> signingKeys,
             Map<String, VerifiedSession> sessions,
             long loads) {}
 
@@ -97,13 +98,13 @@ public final class StoredIdentities implements Supplier<Identities> {
      */
     private record VerifiedSession(KeyHolder holder, long expires) {}
 
-    private StoredIdentities(FileTree tree, Identities configured, InstantSource clock, CredentialGenerator newKeys) {
+    private StoredIdentities(FileTree tree, Identities configured, InstantSource clock, CredentialGenerator generator) {
         this.files = new IamFiles(tree, clock);
         this.records = new IdentityRecords(tree);
         this.configured = configured;
         this.clock = clock;
-        this.newKeys = newKeys;
-        this.uses = new KeyUsageTracker(tree, clock);
+        this.generator = generator;
+        this.keyUsage = new KeyUsageTracker(tree, clock);
     }
 
     /** Reads the current identities once, for tools. Does not create an identity or watch for changes. */
@@ -149,15 +150,15 @@ public final class StoredIdentities implements Supplier<Identities> {
      * Passes the initial access key to the callback, and calls it again if that key is superseded. This can happen when
      * replicating filers start concurrently and each creates its own key.
      */
-    public synchronized void announceFirstKey(Consumer<AccessKey> to) {
-        announcer = to;
+    public synchronized void announceFirstKey(Consumer<AccessKey> listener) {
+        announcer = listener;
         announcedUntil = clock.instant().plus(CONVERGENCE_WINDOW);
-        state.first.ifPresent(to);
+        state.first.ifPresent(listener);
     }
 
     /** Returns the access key usage tracker. */
-    public KeyUsageTracker uses() {
-        return uses;
+    public KeyUsageTracker keyUsage() {
+        return keyUsage;
     }
 
     /** Returns whether an identity comes from this gateway's configuration rather than the filer. */
@@ -198,8 +199,8 @@ public final class StoredIdentities implements Supplier<Identities> {
 
     private Optional<VerifiedSession> verified(String token) {
         State now = state;
-        return SessionToken.read(token, now.signing)
-                .flatMap(session -> now.signing.stream()
+        return SessionToken.read(token, now.signingKeys)
+                .flatMap(session -> now.signingKeys.stream()
                         .filter(key -> key.getId().equals(session.getKeyId()))
                         .findFirst()
                         .flatMap(key -> SessionIdentity.of(session, now.all)
@@ -214,19 +215,19 @@ public final class StoredIdentities implements Supplier<Identities> {
         Optional<T> found = search.get();
         if (found.isPresent()) return found;
         Instant now = clock.instant();
-        Instant before = unknown.get(name);
+        Instant before = unknownKeys.get(name);
         if (before != null && now.isBefore(before.plusSeconds(NEGATIVE_CACHE_SECONDS))) return found;
         reloadAfter(loads);
         found = search.get();
-        if (unknown.size() >= MAX_UNKNOWN_KEYS) unknown.clear();
-        if (found.isEmpty()) unknown.put(name, now);
-        else unknown.remove(name);
+        if (unknownKeys.size() >= MAX_UNKNOWN_KEYS) unknownKeys.clear();
+        if (found.isEmpty()) unknownKeys.put(name, now);
+        else unknownKeys.remove(name);
         return found;
     }
 
     /** Returns the session for a previously verified token, or empty if there is none. */
     public Optional<IamSession> session(String token) {
-        return token.isEmpty() ? Optional.empty() : SessionToken.read(token, state.signing);
+        return token.isEmpty() ? Optional.empty() : SessionToken.read(token, state.signingKeys);
     }
 
     /**
@@ -235,19 +236,19 @@ public final class StoredIdentities implements Supplier<Identities> {
      * @param session the session, without its access key and signing key ID
      */
     public SignedSession sign(IamSession.Builder session) throws IOException {
-        if (state.signing.isEmpty()) {
+        if (state.signingKeys.isEmpty()) {
             MemoryReads.requireBlockingAllowed();
             IamSessionKey first = IamSessionKey.newBuilder()
-                    .setId(newKeys.letters(8))
-                    .setSecret(ByteString.copyFrom(newKeys.bytes(SIGNING_KEY_BYTES)))
+                    .setId(generator.letters(8))
+                    .setSecret(ByteString.copyFrom(generator.bytes(SIGNING_KEY_BYTES)))
                     .setCreated(clock.instant().getEpochSecond())
                     .build();
             records.createSessionKey(files, first);
             load();
         }
-        IamSessionKey key = state.signing.getFirst();
+        IamSessionKey key = state.signingKeys.getFirst();
         IamSession complete =
-                session.setKeyId(key.getId()).setAccessKey(newKeys.id("ASIA")).build();
+                session.setKeyId(key.getId()).setAccessKey(generator.id("ASIA")).build();
         return new SignedSession(
                 SessionToken.accessKey(complete, key),
                 SessionToken.of(complete, key),
@@ -262,8 +263,8 @@ public final class StoredIdentities implements Supplier<Identities> {
                 .setName(FIRST_NAME)
                 .addActions(ActionKind.ADMIN.text())
                 .addCredentials(Credential.newBuilder()
-                        .setAccessKey(newKeys.letters(CredentialGenerator.ID_LENGTH))
-                        .setSecretKey(newKeys.secret()))
+                        .setAccessKey(generator.letters(CredentialGenerator.ID_LENGTH))
+                        .setSecretKey(generator.secret()))
                 .addTags(UserTag.newBuilder().setKey(FIRST_KEY_TAG).setValue("true"))
                 .build();
         files.change(transaction -> {
@@ -275,7 +276,7 @@ public final class StoredIdentities implements Supplier<Identities> {
                                 FIRST_NAME,
                                 identity,
                                 IamDetails.newBuilder()
-                                        .setId(newKeys.id("AIDA"))
+                                        .setId(generator.id("AIDA"))
                                         .setPath("/")
                                         .setCreated(clock.instant().getEpochSecond())
                                         .build()));
@@ -288,8 +289,8 @@ public final class StoredIdentities implements Supplier<Identities> {
         MemoryReads.requireBlockingAllowed();
         try {
             load();
-        } catch (IOException | IllegalArgumentException failed) {
-            LOG.error("cannot reload identities from /etc/iam; keeping the previous ones: {}", failed.getMessage());
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.error("cannot reload identities from /etc/iam; keeping the previous ones: {}", e.getMessage());
         }
     }
 
@@ -305,8 +306,8 @@ public final class StoredIdentities implements Supplier<Identities> {
         if (state.loads > loads + 1) return;
         try {
             load();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("cannot read identities from /etc/iam", failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read identities from /etc/iam", e);
         }
     }
 

@@ -171,8 +171,8 @@ record LiteralPolicy(List<Rule> rules) {
     private static byte[] bytes(String address) {
         try {
             return InetAddress.getByName(address).getAddress();
-        } catch (UnknownHostException wrong) {
-            throw new IllegalArgumentException(wrong);
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException(e);
         }
     }
 

@@ -125,7 +125,8 @@ class PolicyTest {
         String misspelt = statement(
                 "Allow", "s3:PutObject", "b/*", ", \"Conditions\": {\"Bool\": {\"aws:SecureTransport\": \"true\"}}");
         String denied = statement("Deny", "s3:DeleteObject", "b/*", ", \"Comment\": \"kept\"");
-        assertThatThrownBy(() -> Policy.parse(policy(misspelt))).hasMessageContaining("unexpected policy element Conditions");
+        assertThatThrownBy(() -> Policy.parse(policy(misspelt)))
+                .hasMessageContaining("unexpected policy element Conditions");
         assertThat(decisions(policy(allowed, misspelt, denied)))
                 .containsExactly(Decision.ALLOW, Decision.NONE, Decision.DENY);
         assertThat(decisions(policy(allowed, denied).replaceFirst("\\{", "{\"Comment\": \"x\",")))

@@ -59,8 +59,8 @@ class ProviderTokensTest {
                             issuer -> Optional.of(PROVIDER)
                                     .filter(known -> known.issuer().equals(issuer)))
                     .subject();
-        } catch (TokenException rejected) {
-            return rejected.problem().name();
+        } catch (TokenException e) {
+            return e.problem().name();
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.kelpfs.mount.data;
 
-import dev.kelpfs.mount.data.BlockPool.Space;
+import dev.kelpfs.mount.data.BlockPool.Allocation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.MemorySegment;
@@ -14,14 +14,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * is then reused by a new {@code Block} object, so a stale reference can neither retain nor read it. Thread-safe.
  */
 final class Block {
-    private final BlockPool memory;
-    private final Space space;
+    private final BlockPool pool;
+    private final Allocation allocation;
     private final AtomicInteger refCount = new AtomicInteger(1);
     private final CompletableFuture<Block> filled = new CompletableFuture<>();
 
-    Block(BlockPool memory, Space space) {
-        this.memory = memory;
-        this.space = space;
+    Block(BlockPool pool, Allocation allocation) {
+        this.pool = pool;
+        this.allocation = allocation;
     }
 
     /** Writes the block's content. */
@@ -45,7 +45,7 @@ final class Block {
     void release() {
         int remaining = refCount.decrementAndGet();
         if (remaining < 0) throw new IllegalStateException("block released too many times");
-        if (remaining == 0) memory.recycle(space);
+        if (remaining == 0) pool.recycle(allocation);
     }
 
     /**
@@ -55,13 +55,13 @@ final class Block {
      */
     void fill(int length, Filler content) {
         try {
-            content.fill(space.bytes().asSlice(0, length).asByteBuffer());
-            space.bytes().asSlice(length).fill((byte) 0);
+            content.fill(allocation.bytes().asSlice(0, length).asByteBuffer());
+            allocation.bytes().asSlice(length).fill((byte) 0);
             filled.complete(this);
-        } catch (IOException failed) {
-            filled.completeExceptionally(new UncheckedIOException(failed));
-        } catch (Throwable failed) {
-            filled.completeExceptionally(failed);
+        } catch (IOException e) {
+            filled.completeExceptionally(new UncheckedIOException(e));
+        } catch (Throwable e) {
+            filled.completeExceptionally(e);
         }
     }
 
@@ -80,10 +80,10 @@ final class Block {
      */
     MemorySegment bytes(int from, int count) throws IOException {
         try {
-            return filled.join().space.bytes().asSlice(from, count);
-        } catch (CompletionException failed) {
-            if (failed.getCause() instanceof UncheckedIOException readFailure) throw readFailure.getCause();
-            throw failed;
+            return filled.join().allocation.bytes().asSlice(from, count);
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException readFailure) throw readFailure.getCause();
+            throw e;
         }
     }
 }

@@ -17,12 +17,12 @@ final class BlockPool {
     private static final int MAX_FREE = 8;
 
     private final int maxBlocks;
-    private final Deque<Space> free = new ArrayDeque<>();
+    private final Deque<Allocation> free = new ArrayDeque<>();
     /** Number of blocks in use. */
     private int used;
 
     /** Memory that is reused for successive blocks. */
-    record Space(Arena arena, MemorySegment bytes) {}
+    record Allocation(Arena arena, MemorySegment bytes) {}
 
     BlockPool(int maxBlocks) {
         this.maxBlocks = maxBlocks;
@@ -32,17 +32,17 @@ final class BlockPool {
     @SuppressWarnings("MustBeClosedChecker") // The arena outlives this call and is owned by the Allocation.
     synchronized @Nullable Block tryAllocate() {
         if (used == maxBlocks) return null;
-        Space space = free.poll();
+        Allocation space = free.poll();
         if (space == null) {
             Arena arena = Arena.ofShared();
-            space = new Space(arena, arena.allocate(BLOCK_BYTES, Long.BYTES));
+            space = new Allocation(arena, arena.allocate(BLOCK_BYTES, Long.BYTES));
         }
         used++;
         return new Block(this, space);
     }
 
     /** Returns a block's memory to the pool. Called once, when its reference count reaches zero. */
-    void recycle(Space space) {
+    void recycle(Allocation space) {
         synchronized (this) {
             used--;
             if (free.size() < MAX_FREE) {

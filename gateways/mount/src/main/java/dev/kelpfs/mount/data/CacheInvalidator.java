@@ -65,21 +65,21 @@ public final class CacheInvalidator implements AutoCloseable {
                         .follow(mount.nodes().path(mount.nodes().root()).orElseThrow(), from);
                 isFirst = false;
                 stream = changes;
-                mount.freshness().follow(true);
+                mount.freshness().setSubscribed(true);
                 for (var next = changes.next(); next.isPresent() && !isClosed; next = changes.next()) {
                     apply(next.get());
                     for (SubscribeMetadataResponse more : next.get().getEventsList()) apply(more);
                     position = Math.max(position, next.get().getTsNs());
                 }
-            } catch (FilerException failed) {
+            } catch (FilerException e) {
                 if (!isClosed)
                     LOG.warn(
                             "change subscription lost; caching for one second only until the filer is reachable: {}",
-                            failed.getMessage());
-            } catch (IOException | RuntimeException failed) {
-                LOG.error("failed to apply a remote change; restarting the subscription", failed);
+                            e.getMessage());
+            } catch (IOException | RuntimeException e) {
+                LOG.error("failed to apply a remote change; restarting the subscription", e);
             }
-            mount.freshness().follow(false);
+            mount.freshness().setSubscribed(false);
             if (isClosed || !backOff()) return;
         }
     }
@@ -88,7 +88,7 @@ public final class CacheInvalidator implements AutoCloseable {
         try {
             mount.ticker().sleep(RECONNECT_BACKOFF);
             return true;
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -146,19 +146,20 @@ public final class CacheInvalidator implements AutoCloseable {
         List<Inode> lookedUp = new ArrayList<>();
         try {
             Inode directory = mount.nodes().root();
-            String top = mount.nodes().path(directory).orElse("/");
-            boolean isInside = top.equals("/") || path.startsWith(top + "/");
+            String rootPath = mount.nodes().path(directory).orElse("/");
+            boolean isInside = rootPath.equals("/") || path.startsWith(rootPath + "/");
             String[] names = isInside
-                    ? path.substring(top.equals("/") ? 0 : top.length()).split("/")
+                    ? path.substring(rootPath.equals("/") ? 0 : rootPath.length())
+                            .split("/")
                     : new String[0];
-            StringBuilder at = new StringBuilder(top.equals("/") ? "" : top);
-            for (String each : names) {
-                if (each.isEmpty()) continue;
-                Optional<Entry> entry =
-                        mount.remote().find(at.append('/').append(each).toString());
+            StringBuilder currentPath = new StringBuilder(rootPath.equals("/") ? "" : rootPath);
+            for (String component : names) {
+                if (component.isEmpty()) continue;
+                Optional<Entry> entry = mount.remote()
+                        .find(currentPath.append('/').append(component).toString());
                 if (entry.isEmpty()) return;
-                directory =
-                        mount.nodes().lookup(directory, each, mount.attributes().of(entry.get()));
+                directory = mount.nodes()
+                        .lookup(directory, component, mount.attributes().of(entry.get()));
                 lookedUp.add(directory);
             }
             if (isInside) move(from, name, directory, newName, inode);
@@ -199,8 +200,8 @@ public final class CacheInvalidator implements AutoCloseable {
     private boolean isAt(Inode directory, String name, long inode) throws IOException {
         Optional<String> path = mount.nodes().path(directory);
         if (path.isEmpty()) return false;
-        Optional<Entry> there = mount.remote().find(path.get().equals("/") ? "/" + name : path.get() + "/" + name);
-        return there.filter(entry -> mount.attributes().of(entry).inode() == inode)
+        Optional<Entry> found = mount.remote().find(path.get().equals("/") ? "/" + name : path.get() + "/" + name);
+        return found.filter(entry -> mount.attributes().of(entry).inode() == inode)
                 .isPresent();
     }
 
@@ -214,19 +215,19 @@ public final class CacheInvalidator implements AutoCloseable {
 
     private void update(String directory, Entry received) throws IOException {
         Optional<Inode> parent = mount.nodes().find(directory);
-        Optional<Inode> known = parent.flatMap(there -> mount.nodes().find(there, received.getName()));
+        Optional<Inode> known = parent.flatMap(found -> mount.nodes().find(found, received.getName()));
         if (known.isEmpty())
             known = mount.nodes().findLinked(received.getAttributes().getInode());
         if (known.isEmpty()) {
             // Invalidate the name anyway: a directory listing in progress may contain the old version of the entry.
-            parent.ifPresent(there -> mount.freshness().nameChanged(there, received.getName()));
+            parent.ifPresent(found -> mount.freshness().nameChanged(found, received.getName()));
             return;
         }
         Inode node = known.get();
         Entry entry = ChunkIds.withText(received);
         FileAttributes seen = mount.attributes().of(entry);
         if (seen.inode() != node.attributes().inode()) {
-            parent.ifPresent(there -> invalidate(there, received.getName()));
+            parent.ifPresent(found -> invalidate(found, received.getName()));
             return;
         }
         Optional<OpenInode> open = files.find(node);

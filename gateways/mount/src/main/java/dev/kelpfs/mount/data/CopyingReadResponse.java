@@ -6,22 +6,22 @@ import java.nio.ByteBuffer;
 
 /** Copies read results into a single buffer, so that dirty data can be overlaid on top. */
 final class CopyingReadResponse implements ReadResponse {
-    private final ByteBuffer to;
-    private int done;
+    private final ByteBuffer target;
+    private int position;
 
     /**
      * Creates a response backed by a buffer.
      *
      * @param target the buffer, filled from index 0
      */
-    CopyingReadResponse(ByteBuffer to) {
-        this.to = to;
+    CopyingReadResponse(ByteBuffer target) {
+        this.target = target;
     }
 
     @Override
     public ByteBuffer reserve(int count) {
-        ByteBuffer part = to.slice(done, count);
-        done += count;
+        ByteBuffer part = target.slice(position, count);
+        position += count;
         return part;
     }
 

@@ -111,8 +111,8 @@ final class DirtySegments {
         if (segments.isEmpty()) return List.of();
         Long firstKey = segments.floorKey(from);
         List<Segment> found = new ArrayList<>();
-        for (Segment segment : segments.subMap(firstKey == null ? from : firstKey, to)
-                .values()) {
+        for (Segment segment :
+                segments.subMap(firstKey == null ? from : firstKey, to).values()) {
             if (segment.end() > from) found.add(segment);
         }
         return found;

@@ -11,22 +11,22 @@ import java.util.concurrent.atomic.AtomicLong;
  * second, or not at all if the change affected the same node. Thread-safe.
  */
 public final class Freshness {
-    private static final long SHORT_NANOS = 1_000_000_000;
-    private static final long NOT_FOLLOWED = -1;
+    private static final long SHORT_TTL_NANOS = 1_000_000_000;
+    private static final long NOT_SUBSCRIBED = -1;
     /** How long changes are remembered. Older responses are assumed to have raced with a change. */
     private static final long HISTORY_NANOS = 20_000_000_000L;
 
     private final Ticker ticker;
-    private final long longNanos;
+    private final long longTtlNanos;
     private final AtomicLong changes = new AtomicLong();
-    private volatile boolean isFollowing;
+    private volatile boolean isSubscribed;
     /** Incremented each time the change subscription is established. Written by a single thread. */
     private volatile long epoch;
     /** Recent local changes, by node ID. */
     private final RecentChanges<Long> localChanges = new RecentChanges<>(HISTORY_NANOS);
 
     private final RecentChanges<Long> remoteChanges = new RecentChanges<>(HISTORY_NANOS);
-    private final RecentChanges<Name> names = new RecentChanges<>(HISTORY_NANOS);
+    private final RecentChanges<Name> nameChanges = new RecentChanges<>(HISTORY_NANOS);
 
     /**
      * Identifies a directory entry that was created, deleted or renamed, or whose file changed without being cached
@@ -47,14 +47,14 @@ public final class Freshness {
      *
      * @param longTtlNanos how long responses are cached while the change subscription is active
      */
-    public Freshness(Ticker ticker, long longNanos) {
+    public Freshness(Ticker ticker, long longTtlNanos) {
         this.ticker = ticker;
-        this.longNanos = Math.max(SHORT_NANOS, longNanos);
+        this.longTtlNanos = Math.max(SHORT_TTL_NANOS, longTtlNanos);
     }
 
     /** Returns a mark for detecting concurrent changes. Call this before sending a request to the filer. */
     public Mark mark() {
-        return new Mark(isFollowing ? changes.get() : NOT_FOLLOWED, ticker.nanos());
+        return new Mark(isSubscribed ? changes.get() : NOT_SUBSCRIBED, ticker.nanos());
     }
 
     /**
@@ -62,12 +62,12 @@ public final class Freshness {
      * invalidates the update.
      */
     public long validNanos(Mark mark) {
-        return isCurrent(mark) ? longNanos : SHORT_NANOS;
+        return isCurrent(mark) ? longTtlNanos : SHORT_TTL_NANOS;
     }
 
     /** Returns whether no other client has changed anything since the mark. */
     public boolean isCurrent(Mark mark) {
-        return mark.changes != NOT_FOLLOWED && isFollowing && changes.get() == mark.changes;
+        return mark.changes != NOT_SUBSCRIBED && isSubscribed && changes.get() == mark.changes;
     }
 
     private boolean isBeyondHistory(Mark mark) {
@@ -76,14 +76,14 @@ public final class Freshness {
 
     /** Returns whether a node may have changed since the mark, which makes the filer's response stale. */
     public boolean isChangedSince(Inode node, Mark mark) {
-        return localChanges.isLater(node.id(), mark.nanos)
-                || remoteChanges.isLater(node.id(), mark.nanos)
+        return localChanges.isChangedSince(node.id(), mark.nanos)
+                || remoteChanges.isChangedSince(node.id(), mark.nanos)
                 || isBeyondHistory(mark);
     }
 
     /** Returns whether a directory entry, or the file that it refers to, may have changed since the mark. */
     public boolean isNameChangedSince(Inode directory, String name, Mark mark) {
-        return names.isLater(new Name(directory.id(), name), mark.nanos) || isBeyondHistory(mark);
+        return nameChanges.isChangedSince(new Name(directory.id(), name), mark.nanos) || isBeyondHistory(mark);
     }
 
     /**
@@ -141,7 +141,7 @@ public final class Freshness {
      * directory.
      */
     public void nameChanged(Inode directory, String name) {
-        names.add(new Name(directory.id(), name), ticker.nanos());
+        nameChanges.add(new Name(directory.id(), name), ticker.nanos());
     }
 
     /** Records a remote change. Must be called before looking up the affected nodes. */
@@ -154,15 +154,15 @@ public final class Freshness {
         remoteChanges.add(node.id(), ticker.nanos());
     }
 
-    synchronized void follow(boolean now) {
+    synchronized void setSubscribed(boolean now) {
         if (now) epoch++;
-        isFollowing = now;
+        isSubscribed = now;
     }
 
     /**
      * Returns the subscription epoch, which increases on every reconnect, or 0 while the change subscription is down.
      */
     public long epoch() {
-        return isFollowing ? epoch : 0;
+        return isSubscribed ? epoch : 0;
     }
 }

@@ -63,7 +63,7 @@ public final class OpenInode {
 
     private final WriteMemory memory;
     /** Bytes charged against the mount's write buffer limit. Guarded by {@code lock}. */
-    private volatile long heldBytes;
+    private volatile long bufferedBytes;
 
     private long size;
     /** Chunks of an unlinked file, which this mount must delete after the last close. */
@@ -103,16 +103,16 @@ public final class OpenInode {
     }
 
     private void countBytes() {
-        if (dirty.isEmpty() && uploads.isEmpty() && heldBytes == 0) return;
+        if (dirty.isEmpty() && uploads.isEmpty() && bufferedBytes == 0) return;
         long now = dirty.bytes();
         for (SegmentUpload upload : uploads) now += upload.segment.length;
-        memory.add(now - heldBytes);
-        heldBytes = now;
+        memory.add(now - bufferedBytes);
+        bufferedBytes = now;
     }
 
     /** Returns the number of buffered bytes that have not been uploaded yet. */
-    long heldBytes() {
-        return heldBytes;
+    long bufferedBytes() {
+        return bufferedBytes;
     }
 
     /** Uploads all buffered data to the volume servers to free memory, without committing it to the filer. */
@@ -155,8 +155,8 @@ public final class OpenInode {
         try {
             mount.log().remove(node.id());
             recorded = null;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -267,8 +267,8 @@ public final class OpenInode {
             try {
                 add(uploads.element().await());
                 uploads.remove();
-            } catch (IOException impossible) {
-                throw new IllegalStateException(impossible);
+            } catch (IOException e) {
+                throw new IllegalStateException(e);
             }
         }
     }
@@ -425,7 +425,7 @@ public final class OpenInode {
     private void commit(String path, boolean durable) throws IOException {
         boolean isSmall = uploads.isEmpty()
                 && dirty.bytes() <= MAX_INLINE_BYTES
-                && mount.remote().followsRules();
+                && mount.remote().usesDefaultPlacement();
         if (!isSmall) {
             upload(dirty.all(), durable);
             dirty.clear();
@@ -446,8 +446,9 @@ public final class OpenInode {
         if (!durable)
             current.getChunksList().forEach(chunk -> ChunkIds.of(chunk).ifPresent(id -> unsynced.add(id.volume())));
         FileAttributes seen = mount.attributes().of(current);
-        int ours = change.getChunksCount() + change.getPiecesCount();
-        boolean isAsWritten = seen.size() == size && isWithin(current.getChunksList(), ours, entry.getChunksList());
+        int addedCount = change.getChunksCount() + change.getPiecesCount();
+        boolean isAsWritten =
+                seen.size() == size && hasOnlyKnownChunks(current.getChunksList(), addedCount, entry.getChunksList());
         node.setContentStamp(isAsWritten ? ContentStamp.of(current) : 0);
         // Another client wrote to the file concurrently, so the page cache may be missing those writes.
         if (!isAsWritten) mount.contentReplaced().accept(node);
@@ -464,7 +465,7 @@ public final class OpenInode {
      * Returns whether the file contains only previously known chunks and those just added. Any other chunk indicates a
      * concurrent write by another client.
      */
-    private static boolean isWithin(List<FileChunk> now, int added, List<FileChunk> before) {
+    private static boolean hasOnlyKnownChunks(List<FileChunk> now, int added, List<FileChunk> before) {
         int at = 0;
         for (FileChunk chunk : now.subList(0, Math.max(0, now.size() - added))) {
             while (at < before.size() && !before.get(at).getFileId().equals(chunk.getFileId())) at++;
@@ -484,7 +485,7 @@ public final class OpenInode {
      *
      * @param path the file's path
      */
-    EntryModification unstored(String path) throws IOException {
+    EntryModification uncommittedChanges(String path) throws IOException {
         return locked(() -> {
             collectFinishedUploads();
             EntryModification.Builder change = (pending == null ? EntryModification.newBuilder() : pending.clone())

@@ -25,7 +25,7 @@ public final class OpenInodes {
     private static final int READ_BLOCKS = 32;
 
     private final MountContext mount;
-    private final WriteSpool unstored;
+    private final WriteSpool spool;
     private final ReentrantLock spillLock = new ReentrantLock();
     private final BlockPool readMemory = new BlockPool(READ_BLOCKS);
     private final WriteMemory writeMemory;
@@ -59,10 +59,10 @@ public final class OpenInodes {
      * @param spool the spool for changes that the cluster does not accept
      * @param writeBytes the size of the write buffer; writers block when it is full
      */
-    public OpenInodes(MountContext mount, WriteSpool unstored, long writeBytes) {
+    public OpenInodes(MountContext mount, WriteSpool spool, long writeBytes) {
         this.writeMemory = new WriteMemory(writeBytes);
         this.mount = mount;
-        this.unstored = unstored;
+        this.spool = spool;
     }
 
     /**
@@ -177,8 +177,8 @@ public final class OpenInodes {
      * but none ignore errors from open.
      */
     public void requireStorable() throws IOException {
-        if (unstored.hasLeftovers()) {
-            throw new IOException("writes saved in " + unstored.directory()
+        if (spool.hasLeftovers()) {
+            throw new IOException("writes saved in " + spool.directory()
                     + " have not been committed to the cluster yet; rejecting new writes until they are");
         }
         synchronized (files) {
@@ -203,8 +203,9 @@ public final class OpenInodes {
             synchronized (files) {
                 largest = files.values().stream()
                         .map(opened -> opened.file)
-                        .filter(file -> file.heldBytes() > 0)
-                        .sorted(Comparator.comparingLong(OpenInode::heldBytes).reversed())
+                        .filter(file -> file.bufferedBytes() > 0)
+                        .sorted(Comparator.comparingLong(OpenInode::bufferedBytes)
+                                .reversed())
                         .toList();
             }
             for (OpenInode file : largest) {
@@ -239,8 +240,8 @@ public final class OpenInodes {
         try {
             // Commit before the file can be reopened, so that no reader sees the old content.
             flush(node);
-        } catch (IOException failed) {
-            LOG.debug("failed to commit a file's content on close", failed);
+        } catch (IOException e) {
+            LOG.debug("failed to commit a file's content on close", e);
         }
         synchronized (files) {
             opened.isClosed = true;
@@ -254,11 +255,11 @@ public final class OpenInodes {
      * current thread must not block.
      */
     private void evict(Opened opened) {
-        if (MustWaitException.mayWait()) storeAndForget(opened);
-        else mount.threads().execute(() -> storeAndForget(opened));
+        if (MustWaitException.mayWait()) commitAndEvict(opened);
+        else mount.threads().execute(() -> commitAndEvict(opened));
     }
 
-    private void storeAndForget(Opened opened) {
+    private void commitAndEvict(Opened opened) {
         boolean isStored = false;
         while (true) {
             synchronized (files) {
@@ -272,14 +273,14 @@ public final class OpenInodes {
             isStored = true;
             try {
                 store(opened);
-            } catch (IOException failed) {
-                LOG.debug("failed to commit the last change to a closed file", failed);
+            } catch (IOException e) {
+                LOG.debug("failed to commit the last change to a closed file", e);
             }
         }
         try {
             dropData(opened.node, opened.file);
-        } catch (IOException failed) {
-            LOG.debug("failed to delete unreferenced data from the cluster", failed);
+        } catch (IOException e) {
+            LOG.debug("failed to delete unreferenced data from the cluster", e);
         } finally {
             mount.nodes().forget(opened.node.id(), 1);
         }
@@ -301,20 +302,20 @@ public final class OpenInodes {
     private void store(Opened opened) throws IOException {
         try {
             opened.file.commit(false);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             Optional<String> path = mount.nodes().path(opened.node);
-            if (Failures.errno(failed) == Errno.EIO && path.isPresent()) {
-                unstored.save(opened.file.storedStamp(), opened.file.unstored(path.get()));
+            if (Failures.errno(e) == Errno.EIO && path.isPresent()) {
+                spool.save(opened.file.storedStamp(), opened.file.uncommittedChanges(path.get()));
                 LOG.error(
                         "failed to commit {}; the writes are saved in {} and will be retried continuously, even"
                                 + " after a restart",
                         path.get(),
-                        unstored.directory());
+                        spool.directory());
                 synchronized (files) {
                     opened.hasFailedCommit = true;
                 }
             }
-            throw failed;
+            throw e;
         }
     }
 
@@ -329,7 +330,7 @@ public final class OpenInodes {
         for (Opened opened : waiting) {
             try {
                 opened.file.commit(false);
-                unstored.remove(opened.node.attributes().inode());
+                spool.remove(opened.node.attributes().inode());
                 LOG.info(
                         "committed {} after retrying",
                         mount.nodes().path(opened.node).orElse("a deleted file"));
@@ -337,8 +338,8 @@ public final class OpenInodes {
                     opened.hasFailedCommit = false;
                 }
                 evict(opened);
-            } catch (IOException failed) {
-                LOG.debug("commit retry failed: {}", failed.getMessage());
+            } catch (IOException e) {
+                LOG.debug("commit retry failed: {}", e.getMessage());
             }
         }
     }
@@ -352,8 +353,8 @@ public final class OpenInodes {
         for (Opened opened : all) {
             try {
                 if (!opened.hasFailedCommit) store(opened);
-            } catch (IOException failed) {
-                LOG.error("failed to commit a file's buffered writes", failed);
+            } catch (IOException e) {
+                LOG.error("failed to commit a file's buffered writes", e);
             }
         }
     }

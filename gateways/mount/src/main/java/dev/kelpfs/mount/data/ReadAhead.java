@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadAhead {
     /** Maximum number of blocks to prefetch. The window starts at one and doubles while reads stay sequential. */
-    private static final int MAX_AHEAD = 8;
+    private static final int MAX_WINDOW_BLOCKS = 8;
 
     private static final int NEAR_BLOCKS = 2;
 
@@ -33,7 +33,7 @@ final class ReadAhead {
     private @Nullable ChunkRangeIndex source;
     private long next;
     private long current;
-    private int ahead = 1;
+    private int windowBlocks = 1;
 
     /** The source of stored content. */
     @FunctionalInterface
@@ -75,9 +75,9 @@ final class ReadAhead {
             try {
                 if (!block.isFilled()) MustWaitException.check();
                 bytes = block.bytes(from, part);
-            } catch (Throwable readFailure) {
+            } catch (Throwable e) {
                 block.release();
-                throw readFailure;
+                throw e;
             }
             // The response now owns the reference and releases it, even on failure.
             to.putInPlace(bytes, block::release);
@@ -108,11 +108,11 @@ final class ReadAhead {
         // Grow the window gradually, since many readers need only the start of a file. Treat nearby blocks as
         // sequential, since kernel requests can arrive out of order.
         boolean isNear = Math.abs(index - current) <= NEAR_BLOCKS;
-        if (!isNear) ahead = 1;
-        else if (index > current) ahead = Math.min(MAX_AHEAD, ahead * 2);
+        if (!isNear) windowBlocks = 1;
+        else if (index > current) windowBlocks = Math.min(MAX_WINDOW_BLOCKS, windowBlocks * 2);
         current = isNear ? Math.max(index, current) : index;
         if (at > 0) {
-            for (long more = index + 1; more <= index + ahead && more * BLOCK_BYTES < size; more++)
+            for (long more = index + 1; more <= index + windowBlocks && more * BLOCK_BYTES < size; more++)
                 start(content, size, more);
         }
         blocks.entrySet().removeIf(old -> {
@@ -143,10 +143,10 @@ final class ReadAhead {
                     started.release();
                 }
             });
-        } catch (RejectedExecutionException unmounted) {
+        } catch (RejectedExecutionException e) {
             started.release();
             started.release();
-            throw unmounted;
+            throw e;
         }
         blocks.put(index, started);
         return started;

@@ -36,7 +36,7 @@ final class RecentChanges<K> {
     }
 
     /** Returns whether the key's last change is later than the given time. */
-    boolean isLater(K key, long sinceNanos) {
+    boolean isChangedSince(K key, long sinceNanos) {
         synchronized (times) {
             Long changed = times.get(key);
             return changed != null && changed - sinceNanos > 0;

@@ -42,8 +42,8 @@ final class SegmentUpload {
                             : Arrays.copyOf(segment.content, segment.length);
                     try {
                         return remote.store(path, content, segment.start, synced);
-                    } catch (IOException failed) {
-                        throw new UncheckedIOException(failed);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
                     }
                 },
                 threads);
@@ -66,9 +66,9 @@ final class SegmentUpload {
     FileChunk await() throws IOException {
         try {
             return chunk.join();
-        } catch (CompletionException failed) {
-            if (failed.getCause() instanceof UncheckedIOException notStored) throw notStored.getCause();
-            throw failed;
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof UncheckedIOException notStored) throw notStored.getCause();
+            throw e;
         }
     }
 }

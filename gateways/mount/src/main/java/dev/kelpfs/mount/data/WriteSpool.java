@@ -102,7 +102,7 @@ public final class WriteSpool {
      *
      * @return false if some are still pending
      */
-    public boolean storeAll(MountContext mount) throws IOException {
+    public boolean commitAll(MountContext mount) throws IOException {
         List<Path> waiting;
         synchronized (this) {
             waiting = List.copyOf(leftovers);
@@ -137,11 +137,11 @@ public final class WriteSpool {
             disk.delete(file);
             LOG.info("committed the spooled writes to {}", change.getPath());
             return true;
-        } catch (IOException failed) {
-            if (Failures.errno(failed) == Errno.EIO) return false;
+        } catch (IOException e) {
+            if (Failures.errno(e) == Errno.EIO) return false;
             Path rejected = file.resolveSibling(file.getFileName() + REJECTED_SUFFIX);
             disk.rename(file, rejected);
-            LOG.error("the filer rejected the new content of {}; it is kept in {}", change.getPath(), rejected, failed);
+            LOG.error("the filer rejected the new content of {}; it is kept in {}", change.getPath(), rejected, e);
             return true;
         }
     }

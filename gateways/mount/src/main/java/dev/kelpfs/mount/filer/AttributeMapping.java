@@ -59,7 +59,7 @@ public record AttributeMapping(IdMap users, IdMap groups) {
                 change.hasAccessedNs() ? change.getAccessedNs() : before.accessedNs(),
                 change.hasModifiedNs() ? change.getModifiedNs() : before.modifiedNs(),
                 change.hasChangedNs() ? change.getChangedNs() : before.changedNs(),
-                before.isPlain());
+                before.hasNoXattrs());
     }
 
     /** Returns the inode number. Entries written by old filers have none, so one is derived from the name. */

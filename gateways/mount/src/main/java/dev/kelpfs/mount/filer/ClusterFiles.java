@@ -38,7 +38,7 @@ import java.util.function.Predicate;
  */
 public final class ClusterFiles {
     /** Copy buffer size, small enough to stay in the CPU cache. */
-    private static final int PIECE_BYTES = 64 << 10;
+    private static final int COPY_BUFFER_BYTES = 64 << 10;
 
     private final FilerClient filer;
     private final Placement placement;
@@ -84,8 +84,8 @@ public final class ClusterFiles {
     private static EntryOutcome execute(Request request) throws IOException {
         try {
             return request.send();
-        } catch (FilerException failed) {
-            throw new IOException(failed.getMessage(), failed);
+        } catch (FilerException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
@@ -267,7 +267,7 @@ public final class ClusterFiles {
      * Returns whether the mount uses the filer's placement rules, in which case small writes can be sent inline to the
      * filer.
      */
-    public boolean followsRules() {
+    public boolean usesDefaultPlacement() {
         return placement.equals(Placement.DEFAULT);
     }
 
@@ -285,7 +285,7 @@ public final class ClusterFiles {
     public void read(Entry file, long offset, ByteBuffer to) throws IOException {
         MustWaitException.check();
         try (InputStream in = filer.data().open(file, offset, to.remaining())) {
-            byte[] piece = new byte[Math.min(PIECE_BYTES, to.remaining())];
+            byte[] piece = new byte[Math.min(COPY_BUFFER_BYTES, to.remaining())];
             while (to.hasRemaining()) {
                 int count = in.read(piece, 0, Math.min(piece.length, to.remaining()));
                 if (count < 0)

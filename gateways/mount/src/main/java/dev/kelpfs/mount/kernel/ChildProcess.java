@@ -53,8 +53,8 @@ final class ChildProcess {
                     0L,
                     stringArray(arena, command),
                     stringArray(arena, environment));
-        } catch (Throwable impossible) {
-            throw new IllegalStateException("native call does not match its linked signature", impossible);
+        } catch (Throwable e) {
+            throw new IllegalStateException("native call does not match its linked signature", e);
         }
         if (failure == 0) return process.get(ValueLayout.JAVA_INT, 0);
         throw new IOException("cannot start " + command.getFirst() + " (errno " + failure + ")");

@@ -24,7 +24,7 @@ public record FileAttributes(
         long accessedNs,
         long modifiedNs,
         long changedNs,
-        boolean isPlain) {
+        boolean hasNoXattrs) {
     private static final int TYPE = 0170000;
     private static final int DIRECTORY = 0040000;
     private static final int REGULAR = 0100000;
@@ -39,12 +39,12 @@ public record FileAttributes(
 
     public FileAttributes withLinks(int changed) {
         return new FileAttributes(
-                inode, mode, changed, uid, gid, size, blocks, device, accessedNs, modifiedNs, changedNs, isPlain);
+                inode, mode, changed, uid, gid, size, blocks, device, accessedNs, modifiedNs, changedNs, hasNoXattrs);
     }
 
     /** Returns a copy with the given modification and change time. */
     public FileAttributes changedAt(long nanos) {
         return new FileAttributes(
-                inode, mode, links, uid, gid, size, blocks, device, accessedNs, nanos, nanos, isPlain);
+                inode, mode, links, uid, gid, size, blocks, device, accessedNs, nanos, nanos, hasNoXattrs);
     }
 }

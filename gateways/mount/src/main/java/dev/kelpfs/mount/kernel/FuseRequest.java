@@ -103,7 +103,7 @@ public final class FuseRequest {
     private static String decode(byte[] bytes) throws ErrnoException {
         try {
             return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException other) {
+        } catch (CharacterCodingException e) {
             throw new ErrnoException(Errno.EILSEQ, "name is not valid UTF-8");
         }
     }

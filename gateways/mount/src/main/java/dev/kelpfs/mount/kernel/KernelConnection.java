@@ -90,9 +90,9 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
             connection.send(out, response.complete(first.unique(), 0));
             connection.memory.release(out);
             connection.memory.release(buffer);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             mountPoint.unmount();
-            throw failed;
+            throw e;
         }
         connection.startReceivers();
         return connection;
@@ -215,12 +215,12 @@ public final class KernelConnection implements KernelCache, AutoCloseable {
             int errno = 0;
             try {
                 handler.handle(request, response);
-            } catch (MustWaitException wouldBlock) {
+            } catch (MustWaitException e) {
                 return false;
-            } catch (ErrnoException known) {
-                errno = known.errno();
-            } catch (Throwable failed) {
-                errno = handler.errno(request, failed);
+            } catch (ErrnoException e) {
+                errno = e.errno();
+            } catch (Throwable e) {
+                errno = handler.errno(request, e);
             }
             int length = response.complete(request.unique(), errno);
             send(out, length, response.parts());

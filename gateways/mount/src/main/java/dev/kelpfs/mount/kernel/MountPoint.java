@@ -63,9 +63,9 @@ public record MountPoint(String directory, String source, String type, boolean a
                     NO_SETUID | NO_DEVICES | (isReadOnly ? READ_ONLY : 0),
                     text(arena, options));
             return device;
-        } catch (IOException failed) {
+        } catch (IOException e) {
             SystemCalls.call(SystemCalls.CLOSE, state, device, 0, 0, 0, 0);
-            throw failed;
+            throw e;
         }
     }
 
@@ -73,20 +73,20 @@ public record MountPoint(String directory, String source, String type, boolean a
         MemorySegment sockets = arena.allocate(2L * Integer.BYTES);
         SystemCalls.require(
                 "creating a socket pair", SystemCalls.SOCKET_PAIR, state, 1, STREAM_CLOEXEC, 0, sockets.address(), 0);
-        int ours = sockets.getAtIndex(ValueLayout.JAVA_INT, 0);
-        int theirs = sockets.getAtIndex(ValueLayout.JAVA_INT, 1);
+        int parentSocket = sockets.getAtIndex(ValueLayout.JAVA_INT, 0);
+        int childSocket = sockets.getAtIndex(ValueLayout.JAVA_INT, 1);
         try {
-            int process = startHelper(arena, state, theirs);
-            SystemCalls.call(SystemCalls.CLOSE, state, theirs, 0, 0, 0, 0);
-            theirs = -1;
-            int device = receive(arena, state, ours);
+            int process = startHelper(arena, state, childSocket);
+            SystemCalls.call(SystemCalls.CLOSE, state, childSocket, 0, 0, 0, 0);
+            childSocket = -1;
+            int device = receive(arena, state, parentSocket);
             SystemCalls.call(SystemCalls.WAITPID, state, process, 0, 0, 0, 0);
             if (device >= 0) return device;
             throw new IOException("fusermount3 failed to mount " + directory
                     + "; see its output above. -allowOthers requires root, or user_allow_other in /etc/fuse.conf");
         } finally {
-            SystemCalls.call(SystemCalls.CLOSE, state, ours, 0, 0, 0, 0);
-            if (theirs >= 0) SystemCalls.call(SystemCalls.CLOSE, state, theirs, 0, 0, 0, 0);
+            SystemCalls.call(SystemCalls.CLOSE, state, parentSocket, 0, 0, 0, 0);
+            if (childSocket >= 0) SystemCalls.call(SystemCalls.CLOSE, state, childSocket, 0, 0, 0, 0);
         }
     }
 
@@ -101,11 +101,11 @@ public record MountPoint(String directory, String source, String type, boolean a
                     List.of("fusermount3", "-o", options, "--", directory),
                     List.of("_FUSE_COMMFD=" + INHERITED_FD, "PATH=/usr/sbin:/usr/bin:/sbin:/bin"),
                     Map.of(INHERITED_FD, socket));
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw new IOException(
                     "cannot start fusermount3, which non-root users need to mount;"
                             + " install the fuse3 package or mount as root",
-                    failed);
+                    e);
         }
     }
 

@@ -42,19 +42,21 @@ public record SetAttributes(
      * @param nowNs the value to use where the request specifies the current time
      */
     public static SetAttributes of(FuseRequest request, long nowNs) {
-        int which = request.intAt(0);
+        int validMask = request.intAt(0);
         return new SetAttributes(
-                (which & MODE) == 0 ? OptionalInt.empty() : OptionalInt.of(request.intAt(68) & PERMISSIONS),
-                (which & UID) == 0 ? OptionalInt.empty() : OptionalInt.of(request.intAt(76)),
-                (which & GID) == 0 ? OptionalInt.empty() : OptionalInt.of(request.intAt(80)),
-                (which & SIZE) == 0 ? OptionalLong.empty() : OptionalLong.of(request.longAt(16)),
-                time(which, ACCESSED, ACCESSED_NOW, nowNs, request.longAt(32), request.intAt(56)),
-                time(which, MODIFIED, MODIFIED_NOW, nowNs, request.longAt(40), request.intAt(60)),
-                (which & KILL_PRIVILEGES) != 0);
+                (validMask & MODE) == 0 ? OptionalInt.empty() : OptionalInt.of(request.intAt(68) & PERMISSIONS),
+                (validMask & UID) == 0 ? OptionalInt.empty() : OptionalInt.of(request.intAt(76)),
+                (validMask & GID) == 0 ? OptionalInt.empty() : OptionalInt.of(request.intAt(80)),
+                (validMask & SIZE) == 0 ? OptionalLong.empty() : OptionalLong.of(request.longAt(16)),
+                time(validMask, ACCESSED, ACCESSED_NOW, nowNs, request.longAt(32), request.intAt(56)),
+                time(validMask, MODIFIED, MODIFIED_NOW, nowNs, request.longAt(40), request.intAt(60)),
+                (validMask & KILL_PRIVILEGES) != 0);
     }
 
-    private static OptionalLong time(int which, int given, int now, long nowNs, long seconds, int nanos) {
-        if ((which & now) != 0) return OptionalLong.of(nowNs);
-        return (which & given) == 0 ? OptionalLong.empty() : OptionalLong.of(seconds * EpochNanos.PER_SECOND + nanos);
+    private static OptionalLong time(int validMask, int given, int now, long nowNs, long seconds, int nanos) {
+        if ((validMask & now) != 0) return OptionalLong.of(nowNs);
+        return (validMask & given) == 0
+                ? OptionalLong.empty()
+                : OptionalLong.of(seconds * EpochNanos.PER_SECOND + nanos);
     }
 }

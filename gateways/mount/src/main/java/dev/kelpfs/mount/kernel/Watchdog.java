@@ -53,22 +53,22 @@ final class Watchdog implements AutoCloseable {
                     0,
                     sockets.address(),
                     0);
-            int ours = sockets.getAtIndex(ValueLayout.JAVA_INT, 0);
-            int theirs = sockets.getAtIndex(ValueLayout.JAVA_INT, 1);
+            int parentSocket = sockets.getAtIndex(ValueLayout.JAVA_INT, 0);
+            int childSocket = sockets.getAtIndex(ValueLayout.JAVA_INT, 1);
             List<String> line = new ArrayList<>(
                     List.of("sh", "-c", SCRIPT, directory, restart.isRestarted() ? "" + MIN_UPTIME_SECONDS : "0"));
             line.addAll(restart.command());
-            Map<Integer, Integer> descriptors = new HashMap<>(Map.of(0, theirs));
+            Map<Integer, Integer> descriptors = new HashMap<>(Map.of(0, childSocket));
             if (device >= 0) descriptors.put(CONNECTION, device);
             try {
                 ChildProcess.start(arena, state, line, restart.next(device >= 0), descriptors);
-            } catch (IOException failed) {
-                SystemCalls.call(SystemCalls.CLOSE, state, ours, 0, 0, 0, 0);
-                throw failed;
+            } catch (IOException e) {
+                SystemCalls.call(SystemCalls.CLOSE, state, parentSocket, 0, 0, 0, 0);
+                throw e;
             } finally {
-                SystemCalls.call(SystemCalls.CLOSE, state, theirs, 0, 0, 0, 0);
+                SystemCalls.call(SystemCalls.CLOSE, state, childSocket, 0, 0, 0, 0);
             }
-            return new Watchdog(ours);
+            return new Watchdog(parentSocket);
         }
     }
 

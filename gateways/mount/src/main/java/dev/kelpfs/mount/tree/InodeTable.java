@@ -108,7 +108,7 @@ public final class InodeTable {
             Inode parent = node.lookups <= 0 && node.children == 0 ? null : node.parent;
             taken.add(
                     parent == null
-                            ? KnownNode.lost(node.id)
+                            ? KnownNode.dropped(node.id)
                             : new KnownNode(node.id, parent.id, node.name(), node.attributes()));
         }
         unrecorded.clear();
@@ -122,11 +122,11 @@ public final class InodeTable {
 
     /** Returns the node at an absolute path, if the kernel knows it and all of its ancestors. */
     public synchronized Optional<Inode> find(String path) {
-        String top = root.name();
-        if (!path.startsWith(top) || (path.length() > top.length() && path.charAt(top.length()) != '/'))
+        String rootPath = root.name();
+        if (!path.startsWith(rootPath) || (path.length() > rootPath.length() && path.charAt(rootPath.length()) != '/'))
             return Optional.empty();
         Inode node = root;
-        for (String name : path.substring(top.length()).split("/")) {
+        for (String name : path.substring(rootPath.length()).split("/")) {
             if (name.isEmpty()) continue;
             Link link = link(node, name);
             if (link == null) return Optional.empty();

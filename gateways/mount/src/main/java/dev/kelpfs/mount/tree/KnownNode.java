@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param attributes only the inode number, mode and owner are significant
  */
 public record KnownNode(long id, long parent, String name, FileAttributes attributes) {
-    static KnownNode lost(long id) {
+    static KnownNode dropped(long id) {
         return new KnownNode(id, 0, "", new FileAttributes(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, false));
     }
 

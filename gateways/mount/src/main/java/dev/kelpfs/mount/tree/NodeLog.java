@@ -114,8 +114,8 @@ public final class NodeLog implements AutoCloseable {
     /** Removes a node synchronously, so that a successor process never sees a stale record. */
     public synchronized void remove(long id) throws IOException {
         try {
-            add(List.of(KnownNode.lost(id)));
-        } catch (IOException full) {
+            add(List.of(KnownNode.dropped(id)));
+        } catch (IOException e) {
             // Reset the log so that writes to the mount can continue. Truncation works even on a full disk.
             file.truncate(0);
             end = 0;

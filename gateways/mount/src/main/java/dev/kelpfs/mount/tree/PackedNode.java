@@ -36,7 +36,7 @@ final class PackedNode {
     static byte[] of(byte[] name, FileAttributes file, long stamp) {
         ByteBuffer packed = ByteBuffer.allocate(MAX_HEADER_BYTES + name.length);
         packed.put((byte) 0).putLong(file.inode()).putLong(file.modifiedNs());
-        put(packed, (file.mode() & UNSIGNED) << 1 | (file.isPlain() ? 1 : 0));
+        put(packed, (file.mode() & UNSIGNED) << 1 | (file.hasNoXattrs() ? 1 : 0));
         put(packed, file.links() & UNSIGNED);
         put(packed, file.uid() & UNSIGNED);
         put(packed, file.gid() & UNSIGNED);

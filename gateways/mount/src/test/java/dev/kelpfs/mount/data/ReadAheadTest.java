@@ -86,7 +86,7 @@ class ReadAheadTest {
                             sent.check(now.getName(), next, count);
                             Thread.yield();
                             sent.check(now.getName(), next, count);
-                        } catch (IOException failed) {
+                        } catch (IOException e) {
                             failures.incrementAndGet();
                         }
                         next += count;

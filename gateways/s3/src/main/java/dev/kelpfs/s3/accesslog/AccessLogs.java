@@ -57,6 +57,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed;
+
     @GuardedBy("lock")
     private final Map<LogSource, Batch> batches = new HashMap<>();
 
@@ -74,12 +75,12 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
     /** Buffered records for one log source. Times come from the ticker. */
     private static final class Batch {
         private final StringBuilder lines = new StringBuilder();
-        private long inUseSince;
+        private long activeSince;
         private long latest;
         private long due;
     }
 
-    private record Due(LogSource source, String lines) {}
+    private record DueBatch(LogSource source, String lines) {}
 
     private AccessLogs(LogDelivery delivery, InstantSource clock, Ticker ticker) {
         this.delivery = delivery;
@@ -150,12 +151,12 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
             }
             boolean isNew = !batches.containsKey(source);
             Batch batch = batches.computeIfAbsent(source, unknown -> new Batch());
-            if (isNew || now - batch.latest > MAX_DELAY_NANOS) batch.inUseSince = now;
+            if (isNew || now - batch.latest > MAX_DELAY_NANOS) batch.activeSince = now;
             batch.latest = now;
             boolean isFirst = batch.lines.isEmpty();
             if (isFirst)
                 batch.due =
-                        now + Math.clamp((now - batch.inUseSince) / DELAY_DIVISOR, MIN_DELAY_NANOS, MAX_DELAY_NANOS);
+                        now + Math.clamp((now - batch.activeSince) / DELAY_DIVISOR, MIN_DELAY_NANOS, MAX_DELAY_NANOS);
             batch.lines.append(lines);
             bufferedChars += lines.length();
             boolean isFull = batch.lines.length() >= MAX_OBJECT_CHARS;
@@ -168,14 +169,14 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
 
     private void run() {
         try {
-            for (Optional<Due> due = next(); due.isPresent(); due = next()) write(due.get());
-        } catch (InterruptedException closing) {
+            for (Optional<DueBatch> due = next(); due.isPresent(); due = next()) write(due.get());
+        } catch (InterruptedException e) {
             LOG.warn("timed out writing access logs; some records are lost");
         }
     }
 
     /** Waits for the next batch that is due and removes it. Returns empty once closed and fully drained. */
-    private Optional<Due> next() throws InterruptedException {
+    private Optional<DueBatch> next() throws InterruptedException {
         lock.lockInterruptibly();
         try {
             while (true) {
@@ -192,7 +193,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
                 Batch batch = first.get().getValue();
                 long wait = batch.due - now;
                 if (wait <= 0 || isClosed)
-                    return Optional.of(new Due(first.get().getKey(), take(batch)));
+                    return Optional.of(new DueBatch(first.get().getKey(), take(batch)));
                 changed.awaitNanos(wait);
             }
         } finally {
@@ -211,14 +212,14 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         return lines;
     }
 
-    private void write(Due due) {
+    private void write(DueBatch due) {
         try {
             delivery.write(due.source, due.lines.getBytes(StandardCharsets.UTF_8));
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             LOG.error(
                     "failed to write the access log of bucket {}; records are lost: {}",
                     due.source.bucket(),
-                    failed.getMessage());
+                    e.getMessage());
         }
     }
 
@@ -234,7 +235,7 @@ public final class AccessLogs implements Monitor.Listener, AutoCloseable {
         }
         try {
             if (!thread.join(STOP_TIMEOUT)) thread.interrupt();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

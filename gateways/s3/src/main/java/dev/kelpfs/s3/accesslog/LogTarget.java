@@ -22,7 +22,7 @@ record LogTarget(String bucket, String prefix, KeyFormat keyFormat) {
     /** The single AWS account ID used for all identities. */
     static final String ACCOUNT = "000000000000";
 
-    private static final Set<String> KNOWN = Set.of("TargetBucket", "TargetPrefix", "TargetObjectKeyFormat");
+    private static final Set<String> KNOWN_ELEMENTS = Set.of("TargetBucket", "TargetPrefix", "TargetObjectKeyFormat");
     private static final String FORMAT = "TargetObjectKeyFormat";
     private static final DateTimeFormatter FOLDERS =
             DateTimeFormatter.ofPattern("uuuu/MM/dd/").withZone(ZoneOffset.UTC);
@@ -60,7 +60,7 @@ record LogTarget(String bucket, String prefix, KeyFormat keyFormat) {
                             + " read access in its policy");
         }
         for (XmlElement child : log.children()) {
-            if (KNOWN.contains(child.name()) || child.name().equals("TargetGrants")) continue;
+            if (KNOWN_ELEMENTS.contains(child.name()) || child.name().equals("TargetGrants")) continue;
             throw S3Error.MALFORMED_XML.failure("unexpected element " + child.name() + " in LoggingEnabled");
         }
         String bucket = log.text("TargetBucket");

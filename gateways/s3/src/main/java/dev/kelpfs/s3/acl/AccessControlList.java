@@ -35,7 +35,7 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
         ListValue.Builder list = ListValue.newBuilder();
         try {
             JsonFormat.parser().merge(attribute.toStringUtf8(), list);
-        } catch (InvalidProtocolBufferException malformed) {
+        } catch (InvalidProtocolBufferException e) {
             return new AccessControlList(owner, List.of());
         }
         List<AclGrant> grants = new ArrayList<>();
@@ -86,8 +86,8 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
         try {
             return ByteString.copyFromUtf8(
                     JsonFormat.printer().omittingInsignificantWhitespace().print(list));
-        } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("cannot serialize strings as JSON", impossible);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("cannot serialize strings as JSON", e);
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.kelpfs.s3.acl;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.s3.acl.PublicAccessBlock.Part;
+import dev.kelpfs.s3.acl.PublicAccessBlock.Setting;
 import dev.kelpfs.s3.protocol.S3Error;
 import java.util.List;
 import java.util.Map;
@@ -56,21 +56,21 @@ public record AclRules(ObjectOwnership ownership, PublicAccessBlock block, Strin
                 list.grants().equals(AccessControlList.ofOwner(bucketOwner).grants());
         if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED && !isOwnerOnly)
             throw S3Error.ACL_NOT_SUPPORTED.failure();
-        if (block.has(Part.BLOCK_PUBLIC_ACLS) && list.isPublic()) {
+        if (block.has(Setting.BLOCK_PUBLIC_ACLS) && list.isPublic()) {
             throw S3Error.ACCESS_DENIED.failure("the bucket blocks public ACLs");
         }
         return list;
     }
 
     /** Returns the ACL to report to clients, which is owner-only if ACLs are disabled. */
-    public AccessControlList shown(AccessControlList list) {
+    public AccessControlList reported(AccessControlList list) {
         return ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED ? AccessControlList.ofOwner(bucketOwner) : list;
     }
 
     /** Returns the grants of a stored ACL that are in effect. */
     public AccessControlList effective(AccessControlList list) {
         if (ownership == ObjectOwnership.BUCKET_OWNER_ENFORCED) return new AccessControlList(list.owner(), List.of());
-        if (!block.has(Part.IGNORE_PUBLIC_ACLS)) return list;
+        if (!block.has(Setting.IGNORE_PUBLIC_ACLS)) return list;
         return new AccessControlList(
                 list.owner(),
                 list.grants().stream().filter(grant -> !grant.isPublic()).toList());

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** A bucket's Block Public Access settings. Immutable. Source: docs/protocol/s3.md, Buckets on the filer. */
-public record PublicAccessBlock(Set<Part> parts) {
+public record PublicAccessBlock(Set<Setting> parts) {
     /** The bucket attribute that holds the comma-separated names of the enabled settings. */
     public static final String ATTRIBUTE = "Kelp-Public-Access-Block";
 
@@ -19,7 +19,7 @@ public record PublicAccessBlock(Set<Part> parts) {
     private static final String ROOT = "PublicAccessBlockConfiguration";
 
     /** An individual setting. */
-    public enum Part {
+    public enum Setting {
         /** Rejects new ACLs that grant public access. */
         BLOCK_PUBLIC_ACLS("BlockPublicAcls"),
         /** Ignores public grants in ACLs. */
@@ -31,7 +31,7 @@ public record PublicAccessBlock(Set<Part> parts) {
 
         private final String text;
 
-        Part(String text) {
+        Setting(String text) {
             this.text = text;
         }
     }
@@ -49,7 +49,7 @@ public record PublicAccessBlock(Set<Part> parts) {
         ByteString stored = bucket.getOrDefault(ATTRIBUTE, ByteString.EMPTY);
         if (stored.isEmpty()) return NONE;
         Set<String> names = Set.of(stored.toStringUtf8().split(","));
-        return new PublicAccessBlock(Arrays.stream(Part.values())
+        return new PublicAccessBlock(Arrays.stream(Setting.values())
                 .filter(part -> names.contains(part.text))
                 .collect(Collectors.toSet()));
     }
@@ -61,8 +61,8 @@ public record PublicAccessBlock(Set<Part> parts) {
      */
     public static PublicAccessBlock parse(byte[] document) {
         XmlElement root = XmlElement.parse(document, ROOT);
-        Set<Part> parts = EnumSet.noneOf(Part.class);
-        for (Part part : Part.values()) {
+        Set<Setting> parts = EnumSet.noneOf(Setting.class);
+        for (Setting part : Setting.values()) {
             String value = root.text(part.text);
             if (value.equalsIgnoreCase("true")) parts.add(part);
             else if (!value.isEmpty() && !value.equalsIgnoreCase("false")) {
@@ -80,11 +80,11 @@ public record PublicAccessBlock(Set<Part> parts) {
 
     public XmlWriter document() {
         XmlWriter xml = XmlWriter.document(ROOT);
-        for (Part part : Part.values()) xml.text(part.text, parts.contains(part));
+        for (Setting part : Setting.values()) xml.text(part.text, parts.contains(part));
         return xml;
     }
 
-    public boolean has(Part part) {
+    public boolean has(Setting part) {
         return parts.contains(part);
     }
 }

@@ -118,8 +118,8 @@ public enum ChecksumAlgorithm {
     static MessageDigest digest(String name) {
         try {
             return MessageDigest.getInstance(name);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JVM must support " + name, missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM must support " + name, e);
         }
     }
 }

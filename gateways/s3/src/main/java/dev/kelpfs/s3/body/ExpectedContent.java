@@ -50,12 +50,12 @@ record ExpectedContent(
         Optional<String> value =
                 sent.flatMap(algorithm -> request.header(algorithm.header())).map(String::strip);
         if (value.isPresent()) sent.get().requireWellFormed(value.get());
-        Optional<ChecksumAlgorithm> given = sent.or(() -> trailing).or(() -> named);
-        if (required.isPresent() && given.isPresent()) requireSame(required.get(), given.get());
+        Optional<ChecksumAlgorithm> specified = sent.or(() -> trailing).or(() -> named);
+        if (required.isPresent() && specified.isPresent()) requireSame(required.get(), specified.get());
         return new ExpectedContent(
                 length(request, payload),
                 request.header("content-md5").map(ExpectedContent::md5),
-                given.or(() -> required),
+                specified.or(() -> required),
                 value,
                 trailing.isPresent());
     }
@@ -132,7 +132,7 @@ record ExpectedContent(
     static byte[] decoded(String text) {
         try {
             return Base64.getDecoder().decode(text);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return new byte[0];
         }
     }
@@ -144,7 +144,7 @@ record ExpectedContent(
             try {
                 long length = Long.parseLong(text);
                 if (length >= 0) return length;
-            } catch (NumberFormatException noNumber) {
+            } catch (NumberFormatException e) {
                 // Rejected below.
             }
             throw S3Error.INVALID_ARGUMENT.failure(

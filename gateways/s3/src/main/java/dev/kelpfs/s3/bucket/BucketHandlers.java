@@ -120,8 +120,8 @@ public final class BucketHandlers {
     public void createIfMissing(String bucket) throws IOException {
         try {
             createIfMissing(bucket, Identity.administrator("admin"));
-        } catch (S3Exception invalid) {
-            throw new IOException(invalid.reason(), invalid);
+        } catch (S3Exception e) {
+            throw new IOException(e.reason(), e);
         }
     }
 
@@ -156,7 +156,7 @@ public final class BucketHandlers {
             // Reread the bucket under the lock, because Object Lock may have been enabled concurrently.
             Entry bucket = changes.find(path).orElseThrow(S3Error.NO_SUCH_BUCKET::failure);
             boolean mayHoldObjects = deletesObjects && !bucket.containsExtended(Versioning.LOCK_ATTRIBUTE);
-            if (!mayHoldObjects && holdsObjects(changes, path)) throw S3Error.BUCKET_NOT_EMPTY.failure();
+            if (!mayHoldObjects && containsObjects(changes, path)) throw S3Error.BUCKET_NOT_EMPTY.failure();
             changes.delete(path);
             return path;
         });
@@ -164,7 +164,7 @@ public final class BucketHandlers {
     }
 
     /** Returns whether a bucket contains objects. Incomplete uploads and empty directories do not count. */
-    private boolean holdsObjects(FileTree.Changes changes, EntryPath directory) throws IOException {
+    private boolean containsObjects(FileTree.Changes changes, EntryPath directory) throws IOException {
         if (changes.isEmpty(directory)) return false;
         List<Entry> folders = new ArrayList<>();
         boolean[] found = {false};
@@ -179,7 +179,7 @@ public final class BucketHandlers {
         });
         if (found[0]) return true;
         for (Entry folder : folders) {
-            if (holdsObjects(changes, directory.child(folder.getName()))) return true;
+            if (containsObjects(changes, directory.child(folder.getName()))) return true;
         }
         return false;
     }

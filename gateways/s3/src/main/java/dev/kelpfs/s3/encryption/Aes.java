@@ -30,8 +30,8 @@ final class Aes {
             cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(counter(iv, offset)));
             cipher.update(new byte[(int) (offset % BLOCK_BYTES)]);
             return cipher;
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every JVM must support AES", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JVM must support AES", e);
         }
     }
 
@@ -59,8 +59,8 @@ final class Aes {
     static byte[] seal(byte[] key, byte[] nonce, byte[] plain, byte[] associated) {
         try {
             return authenticated(Cipher.ENCRYPT_MODE, key, nonce, associated).doFinal(plain);
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every JVM must support AES", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JVM must support AES", e);
         }
     }
 
@@ -88,8 +88,8 @@ final class Aes {
             mac.init(new SecretKeySpec(key, "HmacSHA256"));
             mac.update(iv);
             return mac.doFinal(algorithm.getBytes(StandardCharsets.US_ASCII));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every JVM must support HmacSHA256", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JVM must support HmacSHA256", e);
         }
     }
 }

@@ -54,30 +54,30 @@ public final class ContentEncryption {
             FileTree files,
             EntryPath path,
             InputStream content,
-            WriteSpec terms,
+            WriteSpec spec,
             Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step)
             throws IOException {
         if (key.isEmpty())
             return files.write(
-                    path, content, terms, written -> preparation.prepare(new Stored(written, Map.of())), step);
+                    path, content, spec, written -> preparation.prepare(new Stored(written, Map.of())), step);
         byte[] iv = new byte[Aes.BLOCK_BYTES];
         random.nextBytes(iv);
         EncryptingStream encrypted = new EncryptingStream(content, key.get().bytes(), iv);
-        WriteSpec ciphertextTerms = new WriteSpec(
+        WriteSpec ciphertextSpec = new WriteSpec(
                 WriteSpec.NOT_COMPRESSED,
-                terms.expectedBytes(),
-                terms.offset(),
-                terms.modifiedNanos(),
-                terms.place(),
-                terms.ttl(),
-                terms.synced(),
-                terms.chunkBytes(),
-                terms.inlining());
+                spec.expectedBytes(),
+                spec.offset(),
+                spec.modifiedNanos(),
+                spec.place(),
+                spec.ttl(),
+                spec.synced(),
+                spec.chunkBytes(),
+                spec.inlining());
         return files.write(
                 path,
                 encrypted,
-                ciphertextTerms,
+                ciphertextSpec,
                 written -> preparation.prepare(describe(written, encrypted, iv)),
                 step);
     }

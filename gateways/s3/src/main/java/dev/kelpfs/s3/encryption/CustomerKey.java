@@ -62,7 +62,7 @@ record CustomerKey(byte[] bytes, String md5) {
     private static byte[] decoded(String text) {
         try {
             return Base64.getDecoder().decode(text);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return new byte[0];
         }
     }

@@ -40,8 +40,8 @@ final class EncryptingStream extends InputStream {
     static void apply(Cipher cipher, byte[] bytes, int offset, int count) {
         try {
             cipher.update(bytes, offset, count, bytes, offset);
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("in-place stream cipher update failed", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("in-place stream cipher update failed", e);
         }
     }
 

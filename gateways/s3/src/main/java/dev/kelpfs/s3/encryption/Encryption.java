@@ -131,7 +131,7 @@ public final class Encryption {
     private static EncryptionConfiguration bucketDefault(Entry bucket) {
         try {
             return BucketMetadata.parseFrom(bucket.getContent()).getEncryption();
-        } catch (InvalidProtocolBufferException malformed) {
+        } catch (InvalidProtocolBufferException e) {
             return EncryptionConfiguration.getDefaultInstance();
         }
     }

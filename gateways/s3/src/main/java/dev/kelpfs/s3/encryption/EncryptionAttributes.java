@@ -78,7 +78,7 @@ public final class EncryptionAttributes {
      * @param attributes the upload's attributes, modified in place
      * @param parts the parts, in order
      */
-    public static void join(Map<String, ByteString> attributes, List<Entry> parts) {
+    public static void finalizeForObject(Map<String, ByteString> attributes, List<Entry> parts) {
         ByteString key = attributes.remove(UPLOAD_KEY);
         attributes.remove(UPLOAD_KIND);
         attributes.remove(UPLOAD_IV);

@@ -41,7 +41,7 @@ record EncryptionContext(String header) {
         try {
             if (!header.isEmpty())
                 JsonFormat.parser().merge(new String(Base64.getDecoder().decode(header), UTF_8), document);
-        } catch (IllegalArgumentException | InvalidProtocolBufferException malformed) {
+        } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
             throw invalid();
         }
         TreeMap<String, String> pairs = new TreeMap<>();

@@ -88,8 +88,8 @@ record KeyRecord(Map<String, String> fields, long offset) {
         Struct.Builder all = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(json.toStringUtf8(), all);
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new IllegalArgumentException("invalid key record: " + malformed.getMessage(), malformed);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("invalid key record: " + e.getMessage(), e);
         }
         return all.build();
     }

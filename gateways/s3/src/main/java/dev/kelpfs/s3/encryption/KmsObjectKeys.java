@@ -45,7 +45,7 @@ record KmsObjectKeys(Optional<KeyManagement> service, RandomGenerator random) {
         if (!stored.hasOwnKey()) return opened;
         try {
             return Aes.open(opened, stored.bytes("nonce"), stored.bytes("encryptedDEK"), stored.associated());
-        } catch (GeneralSecurityException changed) {
+        } catch (GeneralSecurityException e) {
             throw S3Error.ACCESS_DENIED.failure(
                     "The object's key does not match its encryption context, which was modified");
         }

@@ -106,7 +106,7 @@ final class ServerKeys {
                         stored.bytes("nonce"),
                         stored.bytes("encryptedDEK"),
                         stored.associated()));
-            } catch (GeneralSecurityException | IllegalArgumentException wrongKey) {
+            } catch (GeneralSecurityException | IllegalArgumentException e) {
                 // Try the next key.
             }
         }
@@ -131,7 +131,7 @@ final class ServerKeys {
 
     private Optional<byte[]> stored() throws IOException {
         Optional<Entry> file = files.find(FILE);
-        return file.isEmpty() ? Optional.empty() : Optional.of(in(file.get()));
+        return file.isEmpty() ? Optional.empty() : Optional.of(readKey(file.get()));
     }
 
     /** Returns all keys currently in the filer, including replaced ones. */
@@ -142,15 +142,15 @@ final class ServerKeys {
         List<byte[]> found = new ArrayList<>();
         for (Entry file : all) {
             try {
-                found.add(in(file));
-            } catch (IOException locked) {
+                found.add(readKey(file));
+            } catch (IOException e) {
                 // Skip keys protected by another cluster's passphrase. The caller reports an error if no key matches.
             }
         }
         return found;
     }
 
-    private byte[] in(Entry file) throws IOException {
+    private byte[] readKey(Entry file) throws IOException {
         String text;
         try (var content = StoredContent.open(files, file, 0, size(file))) {
             text = new String(content.readAllBytes(), StandardCharsets.US_ASCII).strip();
@@ -160,8 +160,8 @@ final class ServerKeys {
             throw new IOException(FILE + " is passphrase-protected; set s3.sse.kek.passphrase in security.toml");
         try {
             return unwrapped(Base64.getDecoder().decode(text));
-        } catch (GeneralSecurityException | IllegalArgumentException invalid) {
-            throw new IOException("s3.sse.kek.passphrase does not decrypt " + FILE, invalid);
+        } catch (GeneralSecurityException | IllegalArgumentException e) {
+            throw new IOException("s3.sse.kek.passphrase does not decrypt " + FILE, e);
         }
     }
 
@@ -213,9 +213,9 @@ final class ServerKeys {
         return Base64.getEncoder().encodeToString(all);
     }
 
-    private static byte[] hex(String text, String where) throws IOException {
+    private static byte[] hex(String text, String origin) throws IOException {
         if (text.matches("[0-9a-fA-F]{64}")) return HexFormat.of().parseHex(text);
-        throw new IOException(where + " must be 64 hex digits");
+        throw new IOException(origin + " must be 64 hex digits");
     }
 
     private static byte[] derived(String text, byte[] salt, String info) {
@@ -229,8 +229,8 @@ final class ServerKeys {
             if (salt.length > 0) extract.addSalt(salt);
             return KDF.getInstance("HKDF-SHA256")
                     .deriveData(extract.thenExpand(info.getBytes(StandardCharsets.US_ASCII), Aes.KEY_BYTES));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every JVM must support HKDF-SHA256", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JVM must support HKDF-SHA256", e);
         }
     }
 }

@@ -50,27 +50,28 @@ public final class ObjectChanges {
     public List<ObjectEvent> of(SubscribeMetadataResponse change) {
         EventNotification event = change.getEventNotification();
         String target = event.getNewParentPath().isEmpty() ? change.getDirectory() : event.getNewParentPath();
-        Side before = event.hasOldEntry() ? side(change.getDirectory(), event.getOldEntry()) : Side.NONE;
-        Side after = event.hasNewEntry() ? side(target, event.getNewEntry()) : Side.NONE;
+        EntryState before =
+                event.hasOldEntry() ? entryState(change.getDirectory(), event.getOldEntry()) : EntryState.NONE;
+        EntryState after = event.hasNewEntry() ? entryState(target, event.getNewEntry()) : EntryState.NONE;
         if (!before.bucket.equals(after.bucket) && !before.objects.isEmpty() && !after.objects.isEmpty()) {
             // Moved from one bucket to another.
-            List<ObjectEvent> both =
-                    new ArrayList<>(compare(before, new Side(before.bucket, Map.of(), after.origin), change.getTsNs()));
-            both.addAll(compare(new Side(after.bucket, Map.of(), before.origin), after, change.getTsNs()));
+            List<ObjectEvent> both = new ArrayList<>(
+                    compare(before, new EntryState(before.bucket, Map.of(), after.origin), change.getTsNs()));
+            both.addAll(compare(new EntryState(after.bucket, Map.of(), before.origin), after, change.getTsNs()));
             return both;
         }
         return compare(before, after, change.getTsNs());
     }
 
     /** The state before or after a change: the entry's objects by key, and its recorded origin. */
-    private record Side(String bucket, Map<String, StoredObject> objects, Optional<EventOrigin> origin) {
-        static final Side NONE = new Side("", Map.of(), Optional.empty());
+    private record EntryState(String bucket, Map<String, StoredObject> objects, Optional<EventOrigin> origin) {
+        static final EntryState NONE = new EntryState("", Map.of(), Optional.empty());
     }
 
-    private Side side(String directory, Entry entry) {
+    private EntryState entryState(String directory, Entry entry) {
         String path = directory + "/" + entry.getName();
         int slash = path.startsWith(buckets) ? path.indexOf('/', buckets.length()) : -1;
-        if (slash < 0) return Side.NONE;
+        if (slash < 0) return EntryState.NONE;
         String key = path.substring(slash + 1);
         Map<String, StoredObject> objects = new LinkedHashMap<>();
         int versions = key.lastIndexOf(VersionFolder.SUFFIX + "/");
@@ -84,10 +85,10 @@ public final class ObjectChanges {
                         .ifPresent(found -> objects.put(key + "/", new StoredObject(key + "/", found)));
             }
         }
-        return new Side(path.substring(buckets.length(), slash), objects, EventOrigin.of(entry));
+        return new EntryState(path.substring(buckets.length(), slash), objects, EventOrigin.of(entry));
     }
 
-    private List<ObjectEvent> compare(Side before, Side after, long nanos) {
+    private List<ObjectEvent> compare(EntryState before, EntryState after, long nanos) {
         Set<String> keys = new LinkedHashSet<>(before.objects.keySet());
         keys.addAll(after.objects.keySet());
         String bucket = after.bucket.isEmpty() ? before.bucket : after.bucket;

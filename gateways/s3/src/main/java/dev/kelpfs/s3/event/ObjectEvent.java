@@ -88,7 +88,8 @@ public record ObjectEvent(
             json.put("key", UriEncoding.encode(key(), true).replace("%20", "+"));
             if (!type.isRemoval() && !object.isDeleteMarker())
                 json.put("size", object.bytes()).put("eTag", object.etag());
-            json.putIfAny("versionId", object.versionId()).put("sequencer", String.format(Locale.ROOT, "%016X", nanos));
+            json.putIfPresent("versionId", object.versionId())
+                    .put("sequencer", String.format(Locale.ROOT, "%016X", nanos));
         });
     }
 }

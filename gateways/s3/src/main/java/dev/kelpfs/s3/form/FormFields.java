@@ -35,9 +35,9 @@ record FormFields(Map<String, String> values, String fileName, InputStream conte
                     request.body(),
                     Boundary.ofContentType(request.header("content-type").orElse("")),
                     MultipartLimits.defaults());
-        } catch (MultipartException noBoundary) {
+        } catch (MultipartException e) {
             throw S3Error.MALFORMED_POST_REQUEST.failure(
-                    "The body of your POST request is not well-formed multipart/form-data. " + noBoundary.getMessage());
+                    "The body of your POST request is not well-formed multipart/form-data. " + e.getMessage());
         }
         Map<String, String> values = new LinkedHashMap<>();
         int bytes = 0;

@@ -174,8 +174,8 @@ public final class FormUpload {
                                 .map(tag -> encoded(tag.getKey()) + "=" + encoded(tag.getValue()))
                                 .collect(Collectors.joining("&")));
             }
-        } catch (IllegalArgumentException invalid) {
-            throw S3Error.INVALID_ARGUMENT.failure("a form field is not a valid header: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw S3Error.INVALID_ARGUMENT.failure("a form field is not a valid header: " + e.getMessage());
         }
         return headers;
     }

@@ -37,8 +37,8 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
      * @param field the lowercase field name
      */
     record Rule(String field, String value, boolean isPrefix) {
-        boolean holds(String given) {
-            return isPrefix ? given.startsWith(value) : given.equals(value);
+        boolean matches(String actual) {
+            return isPrefix ? actual.startsWith(value) : actual.equals(value);
         }
     }
 
@@ -52,7 +52,7 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
         try {
             byte[] json = Base64.getMimeDecoder().decode(base64);
             JsonFormat.parser().merge(new String(json, StandardCharsets.UTF_8), document);
-        } catch (InvalidProtocolBufferException | IllegalArgumentException malformed) {
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
             throw invalid("Invalid JSON.");
         }
         Value expiration = document.getFieldsOrDefault("expiration", Value.getDefaultInstance());
@@ -68,7 +68,7 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
         if (text.isEmpty()) throw invalid("Policy missing expiration.");
         try {
             return Instant.parse(text);
-        } catch (DateTimeParseException malformed) {
+        } catch (DateTimeParseException e) {
             throw invalid("Invalid 'expiration' value: '" + text + "'");
         }
     }
@@ -128,12 +128,12 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
     void require(FormFields form, String bucket, String key, Instant now) {
         if (!now.isBefore(expiration)) throw denied("Policy expired.");
         for (Rule rule : rules) {
-            String given = switch (rule.field) {
+            String actual = switch (rule.field) {
                 case "bucket" -> bucket;
                 case "key" -> key;
                 default -> form.text(rule.field);
             };
-            if (!rule.holds(given)) {
+            if (!rule.matches(actual)) {
                 throw denied("Policy Condition failed: [\"" + (rule.isPrefix ? "starts-with" : "eq") + "\", \"$"
                         + rule.field + "\", \"" + rule.value + "\"]");
             }

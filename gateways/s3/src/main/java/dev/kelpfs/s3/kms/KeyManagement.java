@@ -51,9 +51,9 @@ public final class KeyManagement implements AutoCloseable {
     /**
      * A data key shared by the objects of a bucket.
      *
-     * @param seen when the KMS last confirmed that it can unwrap the key, in nanoseconds
+     * @param confirmedNanos when the KMS last confirmed that it can unwrap the key, in nanoseconds
      */
-    private record SharedKey(DataKey key, AtomicLong seen) {}
+    private record SharedKey(DataKey key, AtomicLong confirmedNanos) {}
 
     private KeyManagement(KmsSettings settings, Ticker ticker) {
         this.settings = settings;
@@ -123,18 +123,18 @@ public final class KeyManagement implements AutoCloseable {
      * Periodically verifies that the KMS can still unwrap a shared key. Data stored under a deleted key would be lost.
      */
     private void confirm(String name, SharedKey shared) {
-        long seen = shared.seen.get();
-        if (ticker.since(seen).compareTo(CONFIRM_INTERVAL) < 0 || !shared.seen.compareAndSet(seen, ticker.nanos()))
-            return;
+        long confirmedNanos = shared.confirmedNanos.get();
+        if (ticker.since(confirmedNanos).compareTo(CONFIRM_INTERVAL) < 0
+                || !shared.confirmedNanos.compareAndSet(confirmedNanos, ticker.nanos())) return;
         WrappedKey wrapped = shared.key.wrapped();
         try {
             key(call("decrypt", wrapped.name(), new JsonObject().put("ciphertext", wrapped.ciphertext())));
-        } catch (S3Exception rejected) {
+        } catch (S3Exception e) {
             // A KMS outage does not mean that the key was deleted, so keep using it.
-            if (rejected.status() == UNAVAILABLE) return;
+            if (e.status() == UNAVAILABLE) return;
             bucketKeys.remove(name);
             unwrapped.remove(wrapped.ciphertext());
-            throw rejected;
+            throw e;
         }
     }
 
@@ -182,7 +182,7 @@ public final class KeyManagement implements AutoCloseable {
             // While the KMS is down, fail fast instead of queueing, to keep threads free for other requests.
             long waitNanos = isUnavailable ? 0 : settings.timeout().toNanos();
             if (!calls.tryAcquire(waitNanos, TimeUnit.NANOSECONDS)) throw unavailable("too many pending calls", "");
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw S3Error.SERVICE_UNAVAILABLE.failure();
         }
@@ -192,8 +192,8 @@ public final class KeyManagement implements AutoCloseable {
             if (isUnavailable) LOG.info("the KMS at {} is available again", settings.address());
             isUnavailable = false;
             return response;
-        } catch (IOException failed) {
-            throw unavailable("no response", failed.toString());
+        } catch (IOException e) {
+            throw unavailable("no response", e.toString());
         } finally {
             calls.release();
         }
@@ -253,10 +253,10 @@ public final class KeyManagement implements AutoCloseable {
                 .forEach(problem -> LOG.error("{}; keeping the previous certificate", problem));
         try {
             login.renew(Deadline.in(ticker, settings.timeout()));
-        } catch (S3Exception rejected) {
+        } catch (S3Exception e) {
             // Already logged; the next run retries.
-        } catch (IOException failed) {
-            if (!renewal.isClosed()) unavailable("no response", failed.toString());
+        } catch (IOException e) {
+            if (!renewal.isClosed()) unavailable("no response", e.toString());
         }
     }
 

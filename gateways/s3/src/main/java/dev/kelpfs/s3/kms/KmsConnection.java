@@ -104,9 +104,9 @@ final class KmsConnection implements AutoCloseable {
     private Response send(HttpRequest.Builder request, Deadline deadline) throws IOException {
         try {
             return sendOnce(request, deadline);
-        } catch (ConnectException | HttpTimeoutException | InterruptedIOException unreachable) {
-            throw unreachable;
-        } catch (IOException broken) {
+        } catch (ConnectException | HttpTimeoutException | InterruptedIOException e) {
+            throw e;
+        } catch (IOException e) {
             // Retry once: a pooled connection may be stale after a server restart.
             return sendOnce(request, deadline);
         }
@@ -121,12 +121,12 @@ final class KmsConnection implements AutoCloseable {
         try {
             HttpResponse<byte[]> done = response.get(remaining.toNanos(), TimeUnit.NANOSECONDS);
             return new Response(done.statusCode(), document(done.body()));
-        } catch (TimeoutException timeout) {
+        } catch (TimeoutException e) {
             throw new HttpTimeoutException("timed out");
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof IOException known) throw known;
-            throw new IOException("the call failed: " + failed.getCause(), failed);
-        } catch (InterruptedException stopped) {
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException known) throw known;
+            throw new IOException("the call failed: " + e.getCause(), e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");
         } finally {
@@ -138,7 +138,7 @@ final class KmsConnection implements AutoCloseable {
         Struct.Builder document = Struct.newBuilder();
         try {
             if (body.length > 0) JsonFormat.parser().merge(new String(body, UTF_8), document);
-        } catch (InvalidProtocolBufferException malformed) {
+        } catch (InvalidProtocolBufferException e) {
             // A non-JSON body probably came from a proxy; rely on the status code alone.
             return Struct.getDefaultInstance();
         }

@@ -31,8 +31,8 @@ public final class KmsSection {
         Struct.Builder document = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(identities, document);
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new ConfigurationException("invalid JSON: " + malformed.getMessage(), malformed);
+        } catch (InvalidProtocolBufferException e) {
+            throw new ConfigurationException("invalid JSON: " + e.getMessage(), e);
         }
         Struct section =
                 document.getFieldsOrDefault(NAME, Value.getDefaultInstance()).getStructValue();

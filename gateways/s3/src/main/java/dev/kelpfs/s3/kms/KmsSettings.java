@@ -156,7 +156,7 @@ public record KmsSettings(
                     && address.getRawQuery() == null
                     && address.getRawFragment() == null;
             if (isValid) return new URI(text.replaceAll("/+$", ""));
-        } catch (URISyntaxException malformed) {
+        } catch (URISyntaxException e) {
             // Reported below.
         }
         throw new ConfigurationException(

@@ -58,9 +58,9 @@ public final class ExpirationHeader {
             return objects.find(call.address())
                     .filter(latest -> version.isEmpty() || version.equals(latest.versionId()))
                     .flatMap(latest -> describe(rules(document), latest));
-        } catch (IOException | S3Exception failed) {
+        } catch (IOException | S3Exception e) {
             // The request itself succeeded, so just omit the header.
-            LOG.warn("cannot read the lifecycle rules of bucket {}: {}", call.bucket(), failed.getMessage());
+            LOG.warn("cannot read the lifecycle rules of bucket {}: {}", call.bucket(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -70,7 +70,7 @@ public final class ExpirationHeader {
         return cache.computeIfAbsent(document, unknown -> {
             try {
                 return LifecycleRules.ofStored(unknown.toByteArray());
-            } catch (S3Exception invalid) {
+            } catch (S3Exception e) {
                 // Invalid rules expire nothing, and every lifecycle run logs the problem.
                 return List.of();
             }

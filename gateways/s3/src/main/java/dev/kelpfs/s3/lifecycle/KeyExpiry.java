@@ -49,7 +49,7 @@ final class KeyExpiry {
                         ? count == expired.older && deleteMarker(latest)
                         : isExpired(latest) && deleteLatest(key));
         if (isExpired) count++;
-        for (Move each : expired.moves) move(key, each);
+        for (PendingTransition each : expired.transitions) move(key, each);
         if (count > 0) objects.removeEmptyFolders(at(key));
         return count;
     }
@@ -58,12 +58,12 @@ final class KeyExpiry {
      * A pending transition: the version, its write time and the target storage class. The write time detects overwrites
      * in unversioned buckets, where the version ID never changes.
      */
-    private record Move(String id, long writtenSeconds, String storageClass) {}
+    private record PendingTransition(String id, long writtenSeconds, String storageClass) {}
 
     /** Collects the expired versions of one key. */
     private final class Expired {
         private final List<String> noncurrent = new ArrayList<>();
-        private final List<Move> moves = new ArrayList<>();
+        private final List<PendingTransition> transitions = new ArrayList<>();
         private @Nullable StoredObject latest;
         private long older;
         private Instant nextWritten = Instant.MAX;
@@ -80,8 +80,8 @@ final class KeyExpiry {
                                 rule -> rule.storageClass(version, isLatest, since, isLatest ? 0 : older, now).stream())
                         .filter(target -> Transition.isColder(target, version.storageClass()))
                         .reduce((one, other) -> Transition.isColder(other, one) ? other : one)
-                        .ifPresent(coldest ->
-                                moves.add(new Move(version.versionId(), version.modifiedSeconds(), coldest)));
+                        .ifPresent(coldest -> transitions.add(
+                                new PendingTransition(version.versionId(), version.modifiedSeconds(), coldest)));
             }
             if (isLatest) {
                 latest = version;
@@ -131,7 +131,7 @@ final class KeyExpiry {
     }
 
     /** Changes a version's storage class, unless it has since been overwritten. */
-    private void move(String key, Move target) throws IOException {
+    private void move(String key, PendingTransition target) throws IOException {
         change(key, changes -> {
             Optional<StoredObject> version = objects.find(changes, at(key), target.id);
             boolean isSame = version.filter(each -> each.modifiedSeconds() == target.writtenSeconds

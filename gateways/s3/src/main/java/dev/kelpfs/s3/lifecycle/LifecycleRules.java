@@ -226,7 +226,7 @@ final class LifecycleRules {
                     .toInstant();
             if (date.equals(date.truncatedTo(ChronoUnit.DAYS))) return Optional.of(date);
             throw S3Error.INVALID_ARGUMENT.failure("'Date' must be at midnight GMT");
-        } catch (DateTimeParseException noDate) {
+        } catch (DateTimeParseException e) {
             throw S3Error.MALFORMED_XML.failure("Date must be a date such as 2026-12-31T00:00:00Z, got " + text);
         }
     }

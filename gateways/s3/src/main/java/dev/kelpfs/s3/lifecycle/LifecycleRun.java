@@ -72,8 +72,8 @@ public final class LifecycleRun {
                 if (entry.containsExtended(LifecycleHandlers.ATTRIBUTE)) buckets.add(entry);
                 return !Thread.currentThread().isInterrupted();
             });
-        } catch (IOException | RuntimeException failed) {
-            LOG.error("cannot list buckets to apply lifecycle rules: {}", failed.getMessage());
+        } catch (IOException | RuntimeException e) {
+            LOG.error("cannot list buckets to apply lifecycle rules: {}", e.getMessage());
         }
         EventOrigin origin = new EventOrigin(EventType.EXPIRY, "lifecycle-" + now.getEpochSecond(), "", "");
         for (Entry bucket : buckets) {
@@ -85,10 +85,9 @@ public final class LifecycleRun {
                         bucket.getName(),
                         rules.stream().map(rule -> rule.withDay(day)).toList(),
                         now));
-            } catch (IOException | RuntimeException failed) {
+            } catch (IOException | RuntimeException e) {
                 // One bad entry must not abort the run for all buckets.
-                LOG.error(
-                        "failed to apply the lifecycle rules of bucket {}: {}", bucket.getName(), failed.getMessage());
+                LOG.error("failed to apply the lifecycle rules of bucket {}: {}", bucket.getName(), e.getMessage());
             }
         }
     }

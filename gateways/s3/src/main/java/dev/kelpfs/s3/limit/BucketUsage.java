@@ -34,7 +34,7 @@ final class BucketUsage {
     private final FileTree files;
     private final Map<EntryPath, CountedBucket> buckets = new HashMap<>();
     /** Open reservations, keyed by the first chunk of their content. */
-    private final Map<FileId, Reservation> open = new ConcurrentHashMap<>();
+    private final Map<FileId, Reservation> openReservations = new ConcurrentHashMap<>();
     /** Change log position up to which changes have been counted, in nanoseconds since the epoch. */
     private long countedNanos;
 
@@ -52,7 +52,7 @@ final class BucketUsage {
 
     /** Supplies the size of the object that a write replaces. */
     @FunctionalInterface
-    interface Replaced {
+    interface ReplacedSize {
         long bytes() throws IOException;
     }
 
@@ -109,7 +109,7 @@ final class BucketUsage {
      */
     synchronized Reservation reserve(EntryPath bucket, long quota, long replaced) throws IOException {
         catchUp();
-        open.values().removeIf(old -> {
+        openReservations.values().removeIf(old -> {
             boolean isAbandoned = countedNanos - old.storedNanos > RESERVATION_TIMEOUT_NANOS;
             if (isAbandoned) old.release();
             return isAbandoned;
@@ -120,9 +120,9 @@ final class BucketUsage {
             buckets.put(bucket, counted);
             try {
                 new SizeScan(files, counted, this::catchUp).scan(bucket);
-            } catch (IOException | RuntimeException failed) {
+            } catch (IOException | RuntimeException e) {
                 buckets.remove(bucket);
-                throw failed;
+                throw e;
             }
         }
         return new Reservation(counted, quota, replaced);
@@ -133,7 +133,7 @@ final class BucketUsage {
         reservation.storedNanos = files.latestChange();
         Optional<FileId> first = first(chunks);
         if (first.isEmpty()) reservation.release();
-        else open.put(first.get(), reservation);
+        else openReservations.put(first.get(), reservation);
     }
 
     /**
@@ -142,9 +142,10 @@ final class BucketUsage {
      * @param replaced the current size of the object being replaced; capped at its size when the upload started
      * @throws dev.kelpfs.s3.protocol.S3Exception AccessDenied if there is no longer enough space
      */
-    void requireSpace(List<FileChunk> chunks, Replaced replaced) throws IOException {
-        Reservation reservation =
-                open.isEmpty() ? null : first(chunks).map(open::get).orElse(null);
+    void requireSpace(List<FileChunk> chunks, ReplacedSize replaced) throws IOException {
+        Reservation reservation = openReservations.isEmpty()
+                ? null
+                : first(chunks).map(openReservations::get).orElse(null);
         if (reservation == null) return;
         long bytes = replaced.bytes();
         synchronized (this) {
@@ -160,12 +161,12 @@ final class BucketUsage {
     }
 
     /** Releases the reservations for chunks that were committed or discarded. */
-    synchronized void settled(Collection<FileChunk> chunks) {
-        if (open.isEmpty()) return;
+    synchronized void settle(Collection<FileChunk> chunks) {
+        if (openReservations.isEmpty()) return;
         // Count the new entry before releasing its reservation, so that its bytes are never unaccounted for.
         try {
             catchUp();
-        } catch (IOException failed) {
+        } catch (IOException e) {
             buckets.clear();
         }
         release(chunks);
@@ -173,7 +174,8 @@ final class BucketUsage {
 
     private void release(Collection<FileChunk> chunks) {
         for (FileChunk chunk : chunks) {
-            Reservation reservation = ChunkIds.of(chunk).map(open::remove).orElse(null);
+            Reservation reservation =
+                    ChunkIds.of(chunk).map(openReservations::remove).orElse(null);
             if (reservation != null) reservation.release();
         }
     }
@@ -194,7 +196,7 @@ final class BucketUsage {
         add(target, change.getNewEntry(), 1);
         // Release the reservation now rather than waiting for the writer; otherwise the bytes would be counted twice
         // and could cause spurious denials.
-        if (!open.isEmpty()) release(change.getNewEntry().getChunksList());
+        if (!openReservations.isEmpty()) release(change.getNewEntry().getChunksList());
     }
 
     private void add(String directory, Entry entry, int sign) {

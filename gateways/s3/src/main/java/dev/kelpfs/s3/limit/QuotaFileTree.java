@@ -40,7 +40,7 @@ public final class QuotaFileTree extends ForwardingFileTree {
     public <P, T> T write(
             EntryPath path,
             InputStream content,
-            WriteSpec terms,
+            WriteSpec spec,
             ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step)
             throws IOException {
@@ -48,29 +48,28 @@ public final class QuotaFileTree extends ForwardingFileTree {
         Optional<Entry> settings = bucket.isEmpty() ? Optional.empty() : find(bucket.get());
         long quota = settings.map(Entry::getQuota).orElse(0L);
         // A negative quota means that it is disabled.
-        if (quota <= 0) return super.write(path, content, terms, preparation, step);
+        if (quota <= 0) return super.write(path, content, spec, preparation, step);
         BucketUsage.Reservation reservation =
                 usage.reserve(bucket.get(), quota, replacedBytes(bucket.get(), settings.get(), path));
         List<FileChunk> stored = new ArrayList<>();
         try {
-            reservation.grow(Math.max(0, terms.expectedBytes()));
+            reservation.grow(Math.max(0, spec.expectedBytes()));
             return super.write(
                     path,
                     new ReservingStream(content, reservation),
-                    terms,
+                    spec,
                     written -> {
                         stored.addAll(written.chunks());
                         usage.stored(written.chunks(), reservation);
                         return preparation.prepare(written);
                     },
                     step);
-        } catch (IOException | RuntimeException failed) {
-            boolean isDiscarded =
-                    stored.isEmpty() || (failed instanceof Rejection rejection && rejection.changedNothing());
+        } catch (IOException | RuntimeException e) {
+            boolean isDiscarded = stored.isEmpty() || (e instanceof Rejection rejection && rejection.changedNothing());
             // If the outcome is unknown, keep the reservation, because the commit may still show up in the change log.
-            if (isDiscarded && !stored.isEmpty()) usage.settled(stored);
+            if (isDiscarded && !stored.isEmpty()) usage.settle(stored);
             if (isDiscarded) reservation.release();
-            throw failed;
+            throw e;
         }
     }
 
@@ -122,12 +121,12 @@ public final class QuotaFileTree extends ForwardingFileTree {
 
     @Override
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
-        Recording[] last = new Recording[1];
+        RecordingChanges[] last = new RecordingChanges[1];
         T result = super.change(paths, changes -> {
-            last[0] = new Recording(changes, usage);
+            last[0] = new RecordingChanges(changes, usage);
             return step.run(last[0]);
         });
-        if (last[0] != null) last[0].written.forEach(entry -> usage.settled(entry.getChunksList()));
+        if (last[0] != null) last[0].written.forEach(entry -> usage.settle(entry.getChunksList()));
         return result;
     }
 
@@ -135,12 +134,12 @@ public final class QuotaFileTree extends ForwardingFileTree {
      * Checks written entries against the quota and records them, so that their reservations can be released after the
      * commit.
      */
-    private static final class Recording implements Changes {
+    private static final class RecordingChanges implements Changes {
         private final Changes changes;
         private final BucketUsage usage;
         private final List<Entry> written = new ArrayList<>();
 
-        Recording(Changes changes, BucketUsage usage) {
+        RecordingChanges(Changes changes, BucketUsage usage) {
             this.usage = usage;
             this.changes = changes;
         }

@@ -33,7 +33,7 @@ public final class RequestLimits {
 
     private final FileTree files;
     /** In-flight requests or bytes, by limit name. */
-    private final Map<String, AtomicLong> running = new ConcurrentHashMap<>();
+    private final Map<String, AtomicLong> inFlight = new ConcurrentHashMap<>();
 
     private final Map<Request, List<Permit>> permits = new ConcurrentHashMap<>();
     private volatile S3CircuitBreakerConfig limits = S3CircuitBreakerConfig.getDefaultInstance();
@@ -55,8 +55,8 @@ public final class RequestLimits {
     private void reload() {
         try {
             load();
-        } catch (IOException failed) {
-            LOG.error("cannot read {}; keeping the previous limits: {}", FILE, failed.getMessage());
+        } catch (IOException e) {
+            LOG.error("cannot read {}; keeping the previous limits: {}", FILE, e.getMessage());
         }
     }
 
@@ -70,8 +70,8 @@ public final class RequestLimits {
                 JsonFormat.parser()
                         .ignoringUnknownFields()
                         .merge(new String(content.readAllBytes(), StandardCharsets.UTF_8), read);
-            } catch (InvalidProtocolBufferException invalid) {
-                throw new IOException("invalid limits: " + invalid.getMessage(), invalid);
+            } catch (InvalidProtocolBufferException e) {
+                throw new IOException("invalid limits: " + e.getMessage(), e);
             }
         }
         limits = read.build();
@@ -103,7 +103,7 @@ public final class RequestLimits {
             List<Permit> acquired, S3CircuitBreakerOptions options, String name, String scope, long amount) {
         long limit = options.getActionsOrDefault(name, 0);
         if (limit <= 0) return;
-        AtomicLong counter = running.computeIfAbsent(scope + name, _ -> new AtomicLong());
+        AtomicLong counter = inFlight.computeIfAbsent(scope + name, _ -> new AtomicLong());
         acquired.add(new Permit(counter, amount));
         if (counter.addAndGet(amount) <= limit) return;
         throw S3Error.SLOW_DOWN.failure(

@@ -79,8 +79,8 @@ final class KeyWalk {
     boolean visit(EntryPath bucket, String from) throws IOException {
         try {
             return new Level(bucket, "").visit(from);
-        } catch (UncheckedIOException failed) {
-            throw failed.getCause();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 
@@ -152,8 +152,8 @@ final class KeyWalk {
                 }
                 names.advancePast(name);
                 return shouldContinue;
-            } catch (IOException failed) {
-                throw new UncheckedIOException(failed);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
         }
 

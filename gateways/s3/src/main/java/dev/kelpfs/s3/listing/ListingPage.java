@@ -38,10 +38,10 @@ record ListingPage(List<Item> items, boolean isTruncated) {
      */
     record Query(KeyGroups groups, String after, int maxKeys) {}
 
-    static ListingPage of(ObjectTree objects, String bucket, Query wanted) throws IOException {
-        if (wanted.maxKeys == 0) return new ListingPage(List.of(), false);
+    static ListingPage of(ObjectTree objects, String bucket, Query query) throws IOException {
+        if (query.maxKeys == 0) return new ListingPage(List.of(), false);
         boolean isVersioned = objects.hasVersions(bucket);
-        Collector collector = new Collector(wanted);
+        Collector collector = new Collector(query);
         while (!collector.isDone) {
             String from = collector.from;
             // A common prefix ends the walk; the next walk starts after all keys with that prefix.
@@ -55,15 +55,15 @@ record ListingPage(List<Item> items, boolean isTruncated) {
     }
 
     private static final class Collector {
-        private final Query wanted;
+        private final Query query;
         private final List<Item> items = new ArrayList<>();
         private String from;
         private boolean isDone;
         private boolean isTruncated;
 
-        Collector(Query wanted) {
-            this.wanted = wanted;
-            this.from = wanted.groups.first(wanted.after);
+        Collector(Query query) {
+            this.query = query;
+            this.from = query.groups.first(query.after);
         }
 
         /**
@@ -71,15 +71,15 @@ record ListingPage(List<Item> items, boolean isTruncated) {
          * truncation. Returns 0 (no hint) if there is a delimiter, because a common prefix can end the walk at any key.
          */
         int sizeHint() {
-            return wanted.groups.delimiter().isEmpty() ? wanted.maxKeys - items.size() + 2 : 0;
+            return query.groups.delimiter().isEmpty() ? query.maxKeys - items.size() + 2 : 0;
         }
 
         boolean take(StoredObject object) {
             String key = object.key();
-            if (key.equals(wanted.after)) return true;
-            if (!key.startsWith(wanted.groups.prefix())) return stop(false);
-            if (items.size() == wanted.maxKeys) return stop(true);
-            String common = wanted.groups.of(key);
+            if (key.equals(query.after)) return true;
+            if (!key.startsWith(query.groups.prefix())) return stop(false);
+            if (items.size() == query.maxKeys) return stop(true);
+            String common = query.groups.of(key);
             if (common.isEmpty()) return items.add(new Item.Found(object));
             from = KeyGroups.after(common);
             items.add(new Item.CommonPrefix(common));

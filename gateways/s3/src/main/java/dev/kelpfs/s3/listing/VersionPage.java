@@ -53,10 +53,10 @@ record VersionPage(List<Item> items, boolean isTruncated) {
      */
     record Query(KeyGroups groups, String key, String version, int maxKeys) {}
 
-    static VersionPage of(ObjectTree objects, String bucket, Query wanted) throws IOException {
-        if (wanted.maxKeys == 0) return new VersionPage(List.of(), false);
+    static VersionPage of(ObjectTree objects, String bucket, Query query) throws IOException {
+        if (query.maxKeys == 0) return new VersionPage(List.of(), false);
         boolean isVersioned = objects.hasVersions(bucket);
-        Collector collector = new Collector(objects, bucket, wanted);
+        Collector collector = new Collector(objects, bucket, query);
         while (!collector.isDone) {
             String from = collector.from;
             // A common prefix ends the walk; the next walk starts after all keys with that prefix.
@@ -69,40 +69,40 @@ record VersionPage(List<Item> items, boolean isTruncated) {
     private static final class Collector {
         private final ObjectTree objects;
         private final String bucket;
-        private final Query wanted;
+        private final Query query;
         private final List<Item> items = new ArrayList<>();
         private String from;
         private boolean isDone;
         private boolean isTruncated;
 
-        Collector(ObjectTree objects, String bucket, Query wanted) {
+        Collector(ObjectTree objects, String bucket, Query query) {
             this.objects = objects;
             this.bucket = bucket;
-            this.wanted = wanted;
-            this.from = wanted.groups.first(wanted.key);
+            this.query = query;
+            this.from = query.groups.first(query.key);
         }
 
         /** Returns how many keys to fetch, assuming that most have one version. See {@link ListingPage}. */
         int sizeHint() {
-            return wanted.groups.delimiter().isEmpty() ? wanted.maxKeys - items.size() + 2 : 0;
+            return query.groups.delimiter().isEmpty() ? query.maxKeys - items.size() + 2 : 0;
         }
 
         boolean take(String key, Optional<Entry> object, Optional<Entry> versions) throws IOException {
-            if (key.equals(wanted.key) && wanted.version.isEmpty()) return true;
-            if (!key.startsWith(wanted.groups.prefix())) return stop(false);
-            String common = wanted.groups.of(key);
+            if (key.equals(query.key) && query.version.isEmpty()) return true;
+            if (!key.startsWith(query.groups.prefix())) return stop(false);
+            String common = query.groups.of(key);
             if (common.isEmpty()) {
-                String after = key.equals(wanted.key) ? wanted.version : "";
+                String after = key.equals(query.key) ? query.version : "";
                 return objects.versions(
                         new ObjectAddress(bucket, key),
                         object,
                         versions,
                         after,
-                        (version, isLatest) -> items.size() == wanted.maxKeys
+                        (version, isLatest) -> items.size() == query.maxKeys
                                 ? stop(true)
                                 : items.add(new Item.Found(version, isLatest)));
             }
-            if (items.size() == wanted.maxKeys) return stop(true);
+            if (items.size() == query.maxKeys) return stop(true);
             from = KeyGroups.after(common);
             items.add(new Item.CommonPrefix(common));
             return false;

@@ -44,7 +44,7 @@ public record Retention(Mode mode, Instant until) {
     static Optional<Instant> time(String text) {
         try {
             return Optional.of(OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeParseException malformed) {
+        } catch (DateTimeParseException e) {
             return Optional.empty();
         }
     }

@@ -129,11 +129,11 @@ public final class AuditLog implements AutoCloseable {
                 long lost = dropped.getAndSet(0);
                 if (lost > 0)
                     LOG.error("dropped {} audit records because the target was unreachable for too long", lost);
-            } catch (IOException failed) {
-                if (!isFailing) LOG.error("cannot write the audit log; queueing records: {}", failed.getMessage());
+            } catch (IOException e) {
+                if (!isFailing) LOG.error("cannot write the audit log; queueing records: {}", e.getMessage());
                 isFailing = true;
                 if (closed || !backOff()) return;
-            } catch (InterruptedException closing) {
+            } catch (InterruptedException e) {
                 // If closing, drain the queue before exiting.
                 if (!closed) return;
             }
@@ -144,7 +144,7 @@ public final class AuditLog implements AutoCloseable {
         try {
             Thread.sleep(RETRY_BACKOFF);
             return true;
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             return false;
         }
     }
@@ -156,7 +156,7 @@ public final class AuditLog implements AutoCloseable {
         thread.interrupt();
         try {
             thread.join(STOP_TIMEOUT);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         sink.close();

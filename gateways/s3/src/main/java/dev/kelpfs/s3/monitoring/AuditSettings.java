@@ -25,8 +25,8 @@ public record AuditSettings(String file, String host, int port, String tagPrefix
         Struct.Builder fields = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(json, fields);
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new IllegalArgumentException("invalid JSON: " + malformed.getMessage(), malformed);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("invalid JSON: " + e.getMessage(), e);
         }
         String network = text(fields, "fluent_network");
         if (!network.isEmpty() && !network.equals("tcp"))

@@ -97,9 +97,9 @@ public final class AuditTargets {
                 OutputStream target = connected().getOutputStream();
                 target.write(bytes.toByteArray());
                 target.flush();
-            } catch (IOException lost) {
+            } catch (IOException e) {
                 close();
-                throw lost;
+                throw e;
             }
         }
 
@@ -120,10 +120,9 @@ public final class AuditTargets {
             Socket opened = new Socket();
             try {
                 opened.connect(new InetSocketAddress(settings.host(), settings.port()), TIMEOUT_MILLIS);
-            } catch (IOException unreachable) {
+            } catch (IOException e) {
                 opened.close();
-                throw new IOException(
-                        settings.host() + ":" + settings.port() + ": " + unreachable.getMessage(), unreachable);
+                throw new IOException(settings.host() + ":" + settings.port() + ": " + e.getMessage(), e);
             }
             socket = opened;
             return opened;

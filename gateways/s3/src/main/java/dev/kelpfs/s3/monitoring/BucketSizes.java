@@ -97,8 +97,8 @@ public final class BucketSizes {
                         .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .volumeList(VolumeListRequest.getDefaultInstance())
                         .getTopologyInfo();
-            } catch (StatusRuntimeException unreachable) {
-                LOG.debug("cannot get bucket sizes from master {}", master, unreachable);
+            } catch (StatusRuntimeException e) {
+                LOG.debug("cannot get bucket sizes from master {}", master, e);
             }
         }
         return TopologyInfo.getDefaultInstance();

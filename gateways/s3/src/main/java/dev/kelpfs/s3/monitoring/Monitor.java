@@ -36,7 +36,7 @@ public final class Monitor {
     private final Counter requests;
     private final Histogram seconds;
     /** In-flight requests, by method. */
-    private final Map<String, GaugeDataPoint> running;
+    private final Map<String, GaugeDataPoint> inFlightGauges;
 
     private final Counter received;
     private final Counter uploaded;
@@ -66,7 +66,7 @@ public final class Monitor {
                 .withoutExemplars()
                 .labelNames("type")
                 .register(registry);
-        running = Stream.concat(METHODS.stream(), Stream.of(OTHER))
+        inFlightGauges = Stream.concat(METHODS.stream(), Stream.of(OTHER))
                 .collect(Collectors.toUnmodifiableMap(name -> name, all::labelValues));
     }
 
@@ -87,7 +87,7 @@ public final class Monitor {
 
     /** Maps a request failure to its outcome. */
     @FunctionalInterface
-    public interface Failures {
+    public interface OutcomeMapper {
         Outcome of(Throwable failure);
     }
 
@@ -111,20 +111,20 @@ public final class Monitor {
     }
 
     /** Runs a request handler, then counts and logs the request. */
-    public Response observe(RequestContext exchange, Handling handling, Failures failures) throws Exception {
+    public Response observe(RequestContext exchange, Handling handling, OutcomeMapper failures) throws Exception {
         long start = ticker.nanos();
-        GaugeDataPoint inFlight = requireNonNull(running.get(method(exchange)));
+        GaugeDataPoint inFlight = requireNonNull(inFlightGauges.get(method(exchange)));
         inFlight.inc();
         try {
             Response response = handling.run();
             completed(exchange, new Outcome(response.status(), exchange.rejectionCode, ""), ticker.nanos() - start);
             return response;
-        } catch (WouldBlockException wouldBlock) {
+        } catch (WouldBlockException e) {
             // The request will be retried on a thread that may block.
-            throw wouldBlock;
-        } catch (Exception failed) {
-            completed(exchange, failures.of(failed), ticker.nanos() - start);
-            throw failed;
+            throw e;
+        } catch (Exception e) {
+            completed(exchange, failures.of(e), ticker.nanos() - start);
+            throw e;
         } finally {
             inFlight.dec();
         }

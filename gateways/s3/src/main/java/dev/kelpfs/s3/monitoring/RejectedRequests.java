@@ -107,11 +107,11 @@ public final class RejectedRequests implements Monitor.Listener, AutoCloseable {
                 RejectedRequest next = queue.take();
                 try {
                     store(next);
-                } catch (IOException unreachable) {
-                    LOG.debug("failed to store rejected request {}: {}", next.id, unreachable.getMessage());
+                } catch (IOException e) {
+                    LOG.debug("failed to store rejected request {}: {}", next.id, e.getMessage());
                 }
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -194,7 +194,7 @@ public final class Completion {
         }
         Map<String, ByteString> attributes = new LinkedHashMap<>(upload.getExtendedMap());
         attributes.remove(MultipartUploads.KEY);
-        EncryptionAttributes.join(
+        EncryptionAttributes.finalizeForObject(
                 attributes, parts.stream().map(part -> part.content().entry()).toList());
         checksums.ifPresent(sums -> ObjectAttributes.putChecksum(attributes, sums.result()));
         attributes.put(

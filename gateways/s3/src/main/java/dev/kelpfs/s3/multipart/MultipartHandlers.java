@@ -31,7 +31,7 @@ public final class MultipartHandlers {
     private final ObjectTree objects;
     private final MultipartUploads uploads;
     private final PartWriter parts;
-    private final UploadAttributes owners;
+    private final UploadAttributes uploadAttributes;
     private final Encryption encryption;
     private final InstantSource clock;
     private final RandomGenerator random;
@@ -39,7 +39,7 @@ public final class MultipartHandlers {
     public MultipartHandlers(
             ObjectTree objects,
             PartWriter parts,
-            UploadAttributes owners,
+            UploadAttributes uploadAttributes,
             Encryption encryption,
             InstantSource clock,
             RandomGenerator random) {
@@ -47,7 +47,7 @@ public final class MultipartHandlers {
         this.objects = objects;
         this.uploads = new MultipartUploads(objects);
         this.parts = parts;
-        this.owners = owners;
+        this.uploadAttributes = uploadAttributes;
         this.clock = clock;
         this.random = random;
     }
@@ -56,7 +56,8 @@ public final class MultipartHandlers {
     public Response create(S3Call call) throws IOException {
         ObjectTree.requireWritable(call.key());
         Entry bucket = objects.requireBucket(call.bucket());
-        Map<String, ByteString> attributes = owners.of(call.request().headers(), call.caller(), call.bucket());
+        Map<String, ByteString> attributes =
+                uploadAttributes.of(call.request().headers(), call.caller(), call.bucket());
         attributes.put(MultipartUploads.KEY, ByteString.copyFromUtf8(call.key()));
         attributes.putAll(encryption.forObject(call.request().headers(), bucket).uploadAttributes());
         Optional<DeclaredChecksum> checksum = DeclaredChecksum.of(call.request());

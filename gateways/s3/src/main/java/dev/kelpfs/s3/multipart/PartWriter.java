@@ -69,7 +69,7 @@ public final class PartWriter {
             throws IOException {
         FileTree files = objects.files();
         EntryPath path = uploads.path(call).child(Part.fileName(number));
-        WriteSpec terms = WriteSpec.of(upload.getAttributes().getMime(), expectedBytes);
+        WriteSpec spec = WriteSpec.of(upload.getAttributes().getMime(), expectedBytes);
         // Use the object's placement, since the object will take over the data.
         return encryption
                 .forPart(call.request().headers(), upload)
@@ -77,7 +77,7 @@ public final class PartWriter {
                         files,
                         objects.path(call.address()),
                         content,
-                        terms,
+                        spec,
                         stored -> entry(stored, checksum.get()),
                         part -> files.change(List.of(path), changes -> {
                             // Recheck inside the transaction: the upload may have been completed or aborted while the

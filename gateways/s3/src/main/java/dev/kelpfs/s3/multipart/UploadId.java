@@ -29,8 +29,8 @@ final class UploadId {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-1").digest(key.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JVM must support SHA-1", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM must support SHA-1", e);
         }
     }
 }

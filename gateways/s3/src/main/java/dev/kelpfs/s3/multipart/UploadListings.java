@@ -23,8 +23,8 @@ import java.util.TreeMap;
 /** Handlers for ListParts and ListMultipartUploads. Thread-safe. */
 public final class UploadListings {
     private static final int MAX_PAGE = 1000;
-    private static final Comparator<Listed> ORDER =
-            Comparator.comparing(Listed::key, NameOrder.BY_BYTES).thenComparing(Listed::id);
+    private static final Comparator<ListingItem> ORDER =
+            Comparator.comparing(ListingItem::key, NameOrder.BY_BYTES).thenComparing(ListingItem::id);
 
     private final ObjectTree objects;
     private final MultipartUploads uploads;
@@ -41,7 +41,7 @@ public final class UploadListings {
      *
      * @param id the upload ID; empty for a common prefix
      */
-    private record Listed(String key, String id) {}
+    private record ListingItem(String key, String id) {}
 
     public Response parts(S3Call call) throws IOException {
         Entry upload = uploads.require(call);
@@ -86,7 +86,7 @@ public final class UploadListings {
         objects.requireBucket(call.bucket());
         KeyEncoding encoding = KeyEncoding.of(call.parameters());
         int limit = Numbers.limit(call.parameters(), "max-uploads", MAX_PAGE);
-        NavigableMap<Listed, Entry> found = find(call, limit);
+        NavigableMap<ListingItem, Entry> found = find(call, limit);
         boolean isTruncated = found.size() > limit;
         if (isTruncated) found.pollLastEntry();
         XmlWriter xml = XmlWriter.document("ListMultipartUploadsResult")
@@ -126,19 +126,19 @@ public final class UploadListings {
      * Returns the page of uploads after the marker, plus one extra item to detect truncation. Uploads are stored in ID
      * order rather than key order, so this scans all of them.
      */
-    private NavigableMap<Listed, Entry> find(S3Call call, int limit) throws IOException {
+    private NavigableMap<ListingItem, Entry> find(S3Call call, int limit) throws IOException {
         String prefix = call.parameter("prefix");
         String delimiter = call.parameter("delimiter");
-        Listed marker = new Listed(call.parameter("key-marker"), call.parameter("upload-id-marker"));
-        NavigableMap<Listed, Entry> found = new TreeMap<>(ORDER);
+        ListingItem marker = new ListingItem(call.parameter("key-marker"), call.parameter("upload-id-marker"));
+        NavigableMap<ListingItem, Entry> found = new TreeMap<>(ORDER);
         objects.files().list(uploads.directory(call.bucket()), NameRange.ALL, entry -> {
             String key = MultipartUploads.key(entry);
             boolean isUpload = EntryMode.isDirectory(entry) && !key.isEmpty();
             if (!isUpload || !key.startsWith(prefix) || !isAfter(key, entry.getName(), marker)) return true;
             int end = delimiter.isEmpty() ? -1 : key.indexOf(delimiter, prefix.length());
-            Listed listed = end < 0
-                    ? new Listed(key, entry.getName())
-                    : new Listed(key.substring(0, end + delimiter.length()), "");
+            ListingItem listed = end < 0
+                    ? new ListingItem(key, entry.getName())
+                    : new ListingItem(key.substring(0, end + delimiter.length()), "");
             if (end >= 0 && !isAfter(listed.key, "", marker)) return true;
             found.put(listed, entry);
             if (found.size() > limit + 1) found.pollLastEntry();
@@ -148,7 +148,7 @@ public final class UploadListings {
     }
 
     /** Returns whether an upload sorts after the marker. A marker without an ID skips all uploads of its key. */
-    private static boolean isAfter(String key, String id, Listed marker) {
+    private static boolean isAfter(String key, String id, ListingItem marker) {
         int order = NameOrder.BY_BYTES.compare(key, marker.key);
         return order > 0 || (order == 0 && !marker.id.isEmpty() && id.compareTo(marker.id) > 0);
     }

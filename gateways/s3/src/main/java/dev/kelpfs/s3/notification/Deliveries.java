@@ -53,11 +53,11 @@ public final class Deliveries implements AutoCloseable {
                 if (isChanged) changes.drainPermits();
                 try {
                     apply(definitions.all());
-                } catch (IOException | RuntimeException unreachable) {
-                    LOG.warn("cannot read the event targets; keeping the previous ones: {}", unreachable.getMessage());
+                } catch (IOException | RuntimeException e) {
+                    LOG.warn("cannot read the event targets; keeping the previous ones: {}", e.getMessage());
                 }
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             running.values().forEach(Delivery::close);
         }
     }
@@ -82,7 +82,7 @@ public final class Deliveries implements AutoCloseable {
         thread.interrupt();
         try {
             thread.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -2,8 +2,8 @@ package dev.kelpfs.s3.notification;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.filesystem.ChangesExpiredException;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.ForgottenChangesException;
 import dev.kelpfs.s3.event.ObjectChanges;
 import dev.kelpfs.s3.event.ObjectEvent;
 import dev.kelpfs.s3.notification.DeliveryRecord.Progress;
@@ -47,7 +47,7 @@ final class Delivery implements AutoCloseable {
     private final DeliveryRecord record;
     private final Thread thread;
     private volatile boolean isClosed;
-    private volatile String reported = "";
+    private volatile String lastProblem = "";
 
     /** The delivery state for one lease term of this gateway. */
     private final class Term {
@@ -93,17 +93,17 @@ final class Delivery implements AutoCloseable {
         private void follow() throws InterruptedException {
             try {
                 files.follow(readNanos, this::next);
-            } catch (ForgottenChangesException expired) {
+            } catch (ChangesExpiredException e) {
                 LOG.error(
                         "events for target {} were lost: it accepted none for so long that the filer discarded the"
                                 + " changes after {} ({})",
                         definition.id(),
                         readNanos,
-                        expired.getMessage());
+                        e.getMessage());
                 resetPosition();
-            } catch (IOException | RuntimeException unreachable) {
+            } catch (IOException | RuntimeException e) {
                 if (Thread.interrupted()) throw new InterruptedException();
-                report("cannot read the change log: " + unreachable.getMessage());
+                report("cannot read the change log: " + e.getMessage());
             }
         }
 
@@ -113,25 +113,25 @@ final class Delivery implements AutoCloseable {
                 buckets.readAt(files, files.latestChange());
                 ruleChanges++;
                 readNanos = 0;
-            } catch (IOException | RuntimeException unreachable) {
+            } catch (IOException | RuntimeException e) {
                 if (Thread.interrupted()) throw new InterruptedException();
-                report("cannot read the rules: " + unreachable.getMessage());
+                report("cannot read the rules: " + e.getMessage());
             }
         }
 
         private void next(SubscribeMetadataResponse message) throws IOException {
             try {
-                if (message.hasEventNotification()) take(message);
-            } catch (InterruptedException stopping) {
+                if (message.hasEventNotification()) process(message);
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("event delivery is stopping");
             }
             dispatcher.advanceTo(message.getTsNs());
             readNanos = message.getTsNs();
-            reported = "";
+            lastProblem = "";
         }
 
-        private void take(SubscribeMetadataResponse message) throws InterruptedException {
+        private void process(SubscribeMetadataResponse message) throws InterruptedException {
             if (!buckets.isBucketChange(message)) {
                 for (ObjectEvent event : changes.of(message)) {
                     Optional<String> json = buckets.message(event);
@@ -167,11 +167,11 @@ final class Delivery implements AutoCloseable {
                     ticker.sleep(POLL_INTERVAL);
                     try {
                         if (!write(false)) return true;
-                    } catch (IOException | RuntimeException unreachable) {
-                        report("cannot store the checkpoint: " + unreachable.getMessage());
+                    } catch (IOException | RuntimeException e) {
+                        report("cannot store the checkpoint: " + e.getMessage());
                     }
                 }
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 return false;
             }
         }
@@ -216,7 +216,7 @@ final class Delivery implements AutoCloseable {
             try {
                 tryRunTerm();
                 if (!isClosed) ticker.sleep(POLL_INTERVAL);
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 // Either closing, or another gateway took over and this one returns to standby.
             }
         }
@@ -225,8 +225,8 @@ final class Delivery implements AutoCloseable {
     private void tryRunTerm() throws InterruptedException {
         try {
             term();
-        } catch (IOException | RuntimeException failed) {
-            report(String.valueOf(failed.getMessage()));
+        } catch (IOException | RuntimeException e) {
+            report(String.valueOf(e.getMessage()));
         }
     }
 
@@ -236,9 +236,9 @@ final class Delivery implements AutoCloseable {
         EventTarget target;
         try {
             target = targets.open(definition);
-        } catch (IOException | RuntimeException unusable) {
-            report(String.valueOf(unusable.getMessage()));
-            record.save(new Progress(start.get().nanos(), start.get().buckets(), reported), false, true);
+        } catch (IOException | RuntimeException e) {
+            report(String.valueOf(e.getMessage()));
+            record.save(new Progress(start.get().nanos(), start.get().buckets(), lastProblem), false, true);
             ticker.sleep(RETRY_DELAY);
             return;
         }
@@ -268,8 +268,9 @@ final class Delivery implements AutoCloseable {
     }
 
     private void report(String problem) {
-        if (!problem.equals(reported)) LOG.warn("delivery to event target {} is stalled: {}", definition.id(), problem);
-        reported = problem;
+        if (!problem.equals(lastProblem))
+            LOG.warn("delivery to event target {} is stalled: {}", definition.id(), problem);
+        lastProblem = problem;
     }
 
     @Override
@@ -278,7 +279,7 @@ final class Delivery implements AutoCloseable {
         thread.interrupt();
         try {
             if (!thread.join(STOP_TIMEOUT)) LOG.warn("timed out stopping event delivery to {}", definition.id());
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

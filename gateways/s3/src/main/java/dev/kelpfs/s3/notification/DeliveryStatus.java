@@ -57,8 +57,8 @@ public record DeliveryStatus(String target, String kind, String place, Optional<
         try {
             TargetDefinition definition = new TargetDefinitions(files).read(file);
             return new DeliveryStatus(target, definition.kind(), place(definition), behind, problem);
-        } catch (IOException corrupt) {
-            return new DeliveryStatus(target, "", "", behind, String.valueOf(corrupt.getMessage()));
+        } catch (IOException e) {
+            return new DeliveryStatus(target, "", "", behind, String.valueOf(e.getMessage()));
         }
     }
 
@@ -78,7 +78,7 @@ public record DeliveryStatus(String target, String kind, String place, Optional<
             return endpoint.getHost() == null
                     ? ""
                     : endpoint.getHost() + (endpoint.getPort() < 0 ? "" : ":" + endpoint.getPort());
-        } catch (IllegalArgumentException noAddress) {
+        } catch (IllegalArgumentException e) {
             return "";
         }
     }

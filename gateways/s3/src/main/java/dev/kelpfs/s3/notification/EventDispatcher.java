@@ -131,7 +131,7 @@ final class EventDispatcher implements AutoCloseable {
                     state.notifyAll();
                 }
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -149,23 +149,19 @@ final class EventDispatcher implements AutoCloseable {
                 target.send(message.key, message.json);
                 succeeded();
                 return true;
-            } catch (RejectedException rejected) {
+            } catch (RejectedException e) {
                 succeeded();
                 if (rejections < MAX_REJECTIONS) {
                     ticker.sleep(Duration.ofNanos(INITIAL_BACKOFF_NANOS << rejections));
                     return false;
                 }
-                LOG.error(
-                        "target {} rejected the event for {}; dropping it: {}",
-                        name,
-                        message.key,
-                        rejected.getMessage());
+                LOG.error("target {} rejected the event for {}; dropping it: {}", name, message.key, e.getMessage());
                 return true;
-            } catch (GoneException gone) {
-                failed(start, gone, Long.MAX_VALUE >> 1);
-            } catch (IOException | RuntimeException unreachable) {
+            } catch (GoneException e) {
+                failed(start, e, Long.MAX_VALUE >> 1);
+            } catch (IOException | RuntimeException e) {
                 if (Thread.interrupted()) throw new InterruptedException();
-                failed(start, unreachable, MAX_BACKOFF_NANOS);
+                failed(start, e, MAX_BACKOFF_NANOS);
             }
         }
     }
@@ -217,7 +213,7 @@ final class EventDispatcher implements AutoCloseable {
         for (Thread thread : threads) {
             try {
                 thread.join(Duration.ofSeconds(2));
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
             }

@@ -1,8 +1,8 @@
 package dev.kelpfs.s3.notification;
 
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.filesystem.ChangesExpiredException;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.ForgottenChangesException;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.event.EventRule;
@@ -77,9 +77,9 @@ public final class NotificationStreams implements AutoCloseable {
                 write(KEEP_ALIVE);
                 try {
                     files.follow(position, this);
-                } catch (ForgottenChangesException expired) {
+                } catch (ChangesExpiredException e) {
                     return;
-                } catch (IOException | RuntimeException unreachable) {
+                } catch (IOException | RuntimeException e) {
                     if (failure != null) throw failure;
                 }
                 if (!isFinished()) ticker.sleep(RETRY_BACKOFF);
@@ -101,12 +101,12 @@ public final class NotificationStreams implements AutoCloseable {
             try {
                 sink.write(ByteBuffer.wrap(bytes));
                 writtenNanos = ticker.nanos();
-            } catch (InterruptedException closing) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("the gateway is shutting down");
-            } catch (IOException gone) {
-                failure = gone;
-                throw gone;
+            } catch (IOException e) {
+                failure = e;
+                throw e;
             }
         }
     }
@@ -139,7 +139,7 @@ public final class NotificationStreams implements AutoCloseable {
         threads.add(self);
         try {
             listener.run();
-        } catch (InterruptedException | InterruptedIOException stopping) {
+        } catch (InterruptedException | InterruptedIOException e) {
             // End the response normally; the client reconnects to another gateway.
         } finally {
             threads.remove(self);

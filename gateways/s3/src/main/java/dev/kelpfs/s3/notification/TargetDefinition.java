@@ -30,9 +30,8 @@ public record TargetDefinition(String id, Map<String, String> settings, long cre
         Struct.Builder object = Struct.newBuilder();
         try {
             JsonFormat.parser().merge(json, object);
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new IOException(
-                    "the definition of target " + id + " is not a JSON object: " + malformed.getMessage(), malformed);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException("the definition of target " + id + " is not a JSON object: " + e.getMessage(), e);
         }
         Map<String, String> settings = new LinkedHashMap<>();
         object.getFieldsMap().forEach((name, value) -> settings.put(name, text(value)));

@@ -35,8 +35,8 @@ record TargetDefinitions(FileTree files) {
         for (Entry file : found) {
             try {
                 definitions.add(read(file));
-            } catch (IOException unreadable) {
-                LOG.error("skipping an unreadable event target: {}", unreadable.getMessage());
+            } catch (IOException e) {
+                LOG.error("skipping an unreadable event target: {}", e.getMessage());
             }
         }
         return definitions;
@@ -72,9 +72,9 @@ record TargetDefinitions(FileTree files) {
         }
         try {
             targetFactory.open(definition.get()).close();
-        } catch (IOException unusable) {
+        } catch (IOException e) {
             // Log the reason instead of returning it to the client, since it can contain a secret URL.
-            LOG.warn("rejecting a rule for unusable target {}: {}", name.get().id(), unusable.getMessage());
+            LOG.warn("rejecting a rule for unusable target {}: {}", name.get().id(), e.getMessage());
             throw invalidDestination(arn, "target " + arn + " is unusable; run s3.events in weed shell for details");
         }
     }

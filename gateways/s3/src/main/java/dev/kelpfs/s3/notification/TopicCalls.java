@@ -66,7 +66,7 @@ public record TopicCalls(Topics topics) {
                 Name topic = topic(call);
                 requireTopic(call, topic);
                 String attribute = call.form.required("AttributeName");
-                if (attribute.equals(POLICY)) topics.put(topic, checked(call.form.text("AttributeValue")));
+                if (attribute.equals(POLICY)) topics.put(topic, validatePolicy(call.form.text("AttributeValue")));
                 else requireOff(attribute, call.form.text("AttributeValue"));
                 yield response(call, requestId, result -> {});
             }
@@ -157,7 +157,7 @@ public record TopicCalls(Topics topics) {
         for (int i = 1; call.form.has("Attributes.entry." + i + ".key"); i++) {
             String key = call.form.text("Attributes.entry." + i + ".key");
             String value = call.form.text("Attributes.entry." + i + ".value");
-            if (key.equals(POLICY)) policy = checked(value);
+            if (key.equals(POLICY)) policy = validatePolicy(value);
             else requireOff(key, value);
         }
         require(call, topic, "");
@@ -170,13 +170,13 @@ public record TopicCalls(Topics topics) {
         return topic;
     }
 
-    private static String checked(String policy) {
+    private static String validatePolicy(String policy) {
         if (policy.isEmpty()) return policy;
         try {
             Policy.parse(policy).requireValidConditions();
             return policy;
-        } catch (IllegalArgumentException invalid) {
-            throw invalid("invalid policy: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw invalid("invalid policy: " + e.getMessage());
         }
     }
 }

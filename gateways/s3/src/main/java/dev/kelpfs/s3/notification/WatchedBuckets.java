@@ -64,18 +64,18 @@ final class WatchedBuckets {
 
     /** Loads the buckets as they were at a recent point in time. */
     void readAt(FileTree files, long nanos) throws IOException {
-        Map<String, Entry> now = new HashMap<>();
+        Map<String, Entry> current = new HashMap<>();
         files.list(files.buckets(), NameRange.ALL, entry -> {
-            now.put(entry.getName(), entry);
+            current.put(entry.getName(), entry);
             return true;
         });
-        Map<String, Entry> then = new HashMap<>();
+        Map<String, Entry> earlier = new HashMap<>();
         files.readChanges(nanos, files.latestChange(), event -> {
             if (isBucketChange(event))
-                then.putIfAbsent(name(event), event.getEventNotification().getOldEntry());
+                earlier.putIfAbsent(name(event), event.getEventNotification().getOldEntry());
         });
-        now.putAll(then);
-        now.values().forEach(this::set);
+        current.putAll(earlier);
+        current.values().forEach(this::set);
     }
 
     /** Returns whether a change applies to a bucket's own entry rather than to its contents. */
@@ -110,7 +110,7 @@ final class WatchedBuckets {
                             .filter(name -> name.id().equals(target))
                             .isPresent())
                     .toList();
-        } catch (S3Exception invalid) {
+        } catch (S3Exception e) {
             return List.of();
         }
     }

@@ -18,7 +18,8 @@ import java.util.TreeSet;
 /** Handles GetObjectAttributes. Thread-safe. */
 public final class AttributeHandler {
     private static final String HEADER = "x-amz-object-attributes";
-    private static final Set<String> KNOWN = Set.of("ETag", "Checksum", "ObjectParts", "StorageClass", "ObjectSize");
+    private static final Set<String> KNOWN_ATTRIBUTES =
+            Set.of("ETag", "Checksum", "ObjectParts", "StorageClass", "ObjectSize");
 
     private static final int MAX_PARTS = 1000;
 
@@ -33,9 +34,9 @@ public final class AttributeHandler {
         for (String value : call.request().headers().getAll(HEADER)) {
             for (String name : value.split(",")) requested.add(name.strip());
         }
-        if (requested.isEmpty() || !KNOWN.containsAll(requested)) {
+        if (requested.isEmpty() || !KNOWN_ATTRIBUTES.containsAll(requested)) {
             throw S3Error.INVALID_ARGUMENT.failure(
-                    HEADER + " must list one or more of " + String.join(", ", new TreeSet<>(KNOWN)));
+                    HEADER + " must list one or more of " + String.join(", ", new TreeSet<>(KNOWN_ATTRIBUTES)));
         }
         StoredObject object = objects.require(call.address(), call.version());
         // The attributes are as confidential as the content, so reading them requires the same key.

@@ -45,10 +45,10 @@ public final class BatchDeletion {
             try {
                 DeleteHandler.Result result = delete(call, each, key, version);
                 if (!isQuiet) describe(xml, key, version, result);
-            } catch (S3Exception rejected) {
-                describe(xml, key, version, rejected);
-            } catch (IOException failed) {
-                LOG.error("failed to delete {}/{}", call.bucket(), key, failed);
+            } catch (S3Exception e) {
+                describe(xml, key, version, e);
+            } catch (IOException e) {
+                LOG.error("failed to delete {}/{}", call.bucket(), key, e);
                 describe(xml, key, version, S3Error.INTERNAL_ERROR.failure());
             }
         }

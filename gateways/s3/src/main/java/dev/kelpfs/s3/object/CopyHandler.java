@@ -66,16 +66,17 @@ public final class CopyHandler {
         String type = replaces ? call.header("content-type") : source.mime();
         String mime = type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type;
         ObjectWriter.Check conditions = current -> Conditions.requireWritable(call.request(), current);
-        Optional<ObjectChecksum> known =
+        Optional<ObjectChecksum> sourceChecksum =
                 ObjectAttributes.checksum(source.entry().getExtendedMap());
-        Optional<ChecksumAlgorithm> algorithm = requestedChecksum(call).or(() -> known.map(ObjectChecksum::algorithm));
+        Optional<ChecksumAlgorithm> algorithm =
+                requestedChecksum(call).or(() -> sourceChecksum.map(ObjectChecksum::algorithm));
         boolean keepsContent = isSame
                 && contentEncryption == ContentEncryption.NONE
                 && Encryption.isPlain(source.entry())
-                && algorithm.equals(known.map(ObjectChecksum::algorithm));
+                && algorithm.equals(sourceChecksum.map(ObjectChecksum::algorithm));
         if (keepsContent) {
             Optional<StoredObject> changed = writer.keepContent(call.bucket(), source, mime, attributes, conditions);
-            if (changed.isPresent()) return describe(changed.get(), source, known);
+            if (changed.isPresent()) return describe(changed.get(), source, sourceChecksum);
         }
         Conditions.requireWritableNow(call, objects);
         call.early()

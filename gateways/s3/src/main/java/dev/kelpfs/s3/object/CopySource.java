@@ -76,8 +76,8 @@ public final class CopySource {
     private static StoredObject find(ObjectTree objects, ObjectAddress address, String version) throws IOException {
         try {
             return objects.require(address, version);
-        } catch (S3Exception rejected) {
-            if (rejected.error() != S3Error.METHOD_NOT_ALLOWED) throw rejected;
+        } catch (S3Exception e) {
+            if (e.error() != S3Error.METHOD_NOT_ALLOWED) throw e;
             throw S3Error.INVALID_REQUEST.failure(
                     "The source of a copy request may not specifically refer to a delete marker by version id.");
         }

@@ -53,7 +53,7 @@ final class EncodedWord {
             return isPrintable
                     ? new String(decoded.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1)
                     : word;
-        } catch (IllegalArgumentException unknown) {
+        } catch (IllegalArgumentException e) {
             return word;
         }
     }
@@ -62,7 +62,7 @@ final class EncodedWord {
         try {
             StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
             return true;
-        } catch (CharacterCodingException other) {
+        } catch (CharacterCodingException e) {
             return false;
         }
     }

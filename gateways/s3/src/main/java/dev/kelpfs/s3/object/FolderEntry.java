@@ -45,13 +45,13 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
                         .setInode(entry.getAttributes().getInode()))
                 .build();
         ByteString marker = entry.getExtendedOrDefault(MARKER, null);
-        Entry carried = marker == null
+        Entry embedded = marker == null
                 ? entry
                 : entry.toBuilder().removeExtended(MARKER).build();
-        if (marker != null && !marker.isEmpty()) return new FolderEntry(plain, Optional.of(carried), parse(marker));
-        if (marker != null || isMarker(entry)) return new FolderEntry(plain, Optional.empty(), Optional.of(carried));
+        if (marker != null && !marker.isEmpty()) return new FolderEntry(plain, Optional.of(embedded), parse(marker));
+        if (marker != null || isMarker(entry)) return new FolderEntry(plain, Optional.empty(), Optional.of(embedded));
         boolean isObject = entry.getChunksCount() > 0 || entry.containsExtended(ObjectAttributes.ETAG);
-        return new FolderEntry(plain, isObject ? Optional.of(carried) : Optional.empty(), Optional.empty());
+        return new FolderEntry(plain, isObject ? Optional.of(embedded) : Optional.empty(), Optional.empty());
     }
 
     /** Returns whether SeaweedFS created this directory as an object with a trailing slash, whose content is inline. */
@@ -64,7 +64,7 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
     private static Optional<Entry> parse(ByteString marker) {
         try {
             return Optional.of(Entry.parseFrom(marker));
-        } catch (InvalidProtocolBufferException corrupt) {
+        } catch (InvalidProtocolBufferException e) {
             return Optional.empty();
         }
     }

@@ -76,10 +76,11 @@ public final class ObjectHandlers {
                 : (from, count) -> InputStream.nullInputStream();
         boolean isInChunks =
                 Encryption.isPlain(local.entry()) && local.entry().getContent().isEmpty();
-        ContentSource whole = isInChunks
+        ContentSource fullContent = isInChunks
                 ? objects.files().content(local.entry().getChunksList(), local.bytes())
                 : StoredContent.of(content, local.bytes());
-        Response response = ranges.of(call.request(), whole, each -> object.describe(each, options, withChecksum));
+        Response response =
+                ranges.of(call.request(), fullContent, each -> object.describe(each, options, withChecksum));
         part.filter(each -> each.count() > 0)
                 .ifPresent(each -> response.header("x-amz-mp-parts-count", Long.toString(each.count())));
         if (response.status() != NOT_SATISFIABLE) return response;

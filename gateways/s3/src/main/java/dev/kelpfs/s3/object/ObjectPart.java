@@ -25,7 +25,7 @@ record ObjectPart(int number, long start, long end, String checksum) {
         ListValue.Builder parts = ListValue.newBuilder();
         try {
             JsonFormat.parser().merge(json, parts);
-        } catch (InvalidProtocolBufferException malformed) {
+        } catch (InvalidProtocolBufferException e) {
             throw S3Error.INTERNAL_ERROR.failure(
                     "the object's part boundaries are unreadable; request a byte range instead");
         }

@@ -352,8 +352,8 @@ public final class ObjectTree {
 
     /** Removes empty parent directories of a deleted object, unless they are objects themselves. */
     public void removeEmptyFolders(ObjectAddress deleted) throws IOException {
-        EntryPath top = bucket(deleted.bucket());
-        for (EntryPath folder = location(deleted).directory(); folder.isBelow(top); folder = folder.parent()) {
+        EntryPath bucketPath = bucket(deleted.bucket());
+        for (EntryPath folder = location(deleted).directory(); folder.isBelow(bucketPath); folder = folder.parent()) {
             if (!looksEmpty(folder)) return;
             EntryPath each = folder;
             boolean removed = files.change(List.of(each), changes -> {

@@ -148,7 +148,7 @@ public final class OperationTable {
      * Resolves a ListenBucketNotification request. Signature Version 2 is rejected because it does not sign the
      * {@code events} parameter, so an attacker could add it to a signed request.
      */
-    private static S3Operation listening(S3Operation operation, Request request, QueryParameters parameters) {
+    private static S3Operation resolveListen(S3Operation operation, Request request, QueryParameters parameters) {
         if (operation == S3Operation.LIST_BUCKETS) {
             throw S3Error.NOT_IMPLEMENTED.failure("listening to all buckets is not supported yet; specify a bucket");
         }
@@ -160,7 +160,7 @@ public final class OperationTable {
     }
 
     private static S3Operation refine(S3Operation operation, Request request, QueryParameters parameters) {
-        boolean copies = request.headers().contains("x-amz-copy-source");
+        boolean isCopy = request.headers().contains("x-amz-copy-source");
         boolean isForm = request.header("content-type")
                 .orElse("")
                 .toLowerCase(Locale.ROOT)
@@ -168,13 +168,13 @@ public final class OperationTable {
         if (operation == S3Operation.POST_OBJECT && !isForm) throw S3Error.METHOD_NOT_ALLOWED.failure();
         rejectIgnoredParameters(operation, parameters);
         return switch (operation) {
-            case LIST_BUCKETS -> parameters.has("events") ? listening(operation, request, parameters) : operation;
+            case LIST_BUCKETS -> parameters.has("events") ? resolveListen(operation, request, parameters) : operation;
             case LIST_OBJECTS ->
                 parameters.has("events")
-                        ? listening(operation, request, parameters)
+                        ? resolveListen(operation, request, parameters)
                         : parameters.text("list-type").equals("2") ? S3Operation.LIST_OBJECTS_V2 : operation;
-            case PUT_OBJECT -> copies ? S3Operation.COPY_OBJECT : operation;
-            case UPLOAD_PART -> copies ? S3Operation.UPLOAD_PART_COPY : operation;
+            case PUT_OBJECT -> isCopy ? S3Operation.COPY_OBJECT : operation;
+            case UPLOAD_PART -> isCopy ? S3Operation.UPLOAD_PART_COPY : operation;
             default -> operation;
         };
     }

@@ -85,8 +85,9 @@ public interface Permissions {
      *
      * @param ownerOnlyAcls canned ACLs that grant no additional access
      */
-    private static boolean grants(HttpHeaders headers, Set<String> harmless) {
+    private static boolean grants(HttpHeaders headers, Set<String> ownerOnlyAcls) {
         String canned = headers.get("x-amz-acl", "");
-        return (!canned.isEmpty() && !harmless.contains(canned)) || HeaderNames.anyStartsWith(headers, "x-amz-grant-");
+        return (!canned.isEmpty() && !ownerOnlyAcls.contains(canned))
+                || HeaderNames.anyStartsWith(headers, "x-amz-grant-");
     }
 }

@@ -51,8 +51,8 @@ public final class UnsupportedHeaders {
      */
     private static boolean isRangeRedundant(Request request) {
         long bytes = request.contentLength();
-        String whole = "bytes 0-" + (bytes - 1) + "/" + bytes;
+        String fullRange = "bytes 0-" + (bytes - 1) + "/" + bytes;
         return request.rawQuery().contains("uploadId=")
-                || request.header(RANGE).filter(whole::equals).isPresent();
+                || request.header(RANGE).filter(fullRange::equals).isPresent();
     }
 }

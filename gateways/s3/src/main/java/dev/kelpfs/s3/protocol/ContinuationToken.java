@@ -28,7 +28,7 @@ public final class ContinuationToken {
                     .newDecoder()
                     .decode(ByteBuffer.wrap(Base64.getUrlDecoder().decode(token)))
                     .toString();
-        } catch (IllegalArgumentException | CharacterCodingException malformed) {
+        } catch (IllegalArgumentException | CharacterCodingException e) {
             throw S3Error.INVALID_ARGUMENT.failure("The continuation token provided is incorrect");
         }
     }

@@ -33,7 +33,7 @@ public final class Numbers {
         try {
             long number = Long.parseLong(text);
             if (number >= min) return number;
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException e) {
             // Rejected below.
         }
         throw S3Error.INVALID_ARGUMENT

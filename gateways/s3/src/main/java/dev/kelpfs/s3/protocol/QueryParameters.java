@@ -72,21 +72,21 @@ public final class QueryParameters {
      * @throws S3Exception InvalidArgument
      */
     public void requireNoDuplicates() {
-        if (values.size() <= PAIRWISE_LIMIT && !mayRepeat()) return;
+        if (values.size() <= PAIRWISE_LIMIT && !mayHaveDuplicates()) return;
         Set<String> seen = new HashSet<>();
-        values.forEach((name, given) -> {
+        values.forEach((name, occurrences) -> {
             // Keep x-amz- names case-sensitive: they represent headers, and differ from the X-Amz- signature parameters
             // only in case.
             boolean isFirst = seen.add(name.startsWith("x-amz-") ? name : name.toLowerCase(Locale.ROOT));
-            if (isFirst && (given.size() == 1 || name.equals(REPEATABLE))) return;
+            if (isFirst && (occurrences.size() == 1 || name.equals(REPEATABLE))) return;
             throw S3Error.INVALID_ARGUMENT
                     .failure("duplicate parameter " + name)
                     .with("ArgumentName", name)
-                    .with("ArgumentValue", String.join(", ", given));
+                    .with("ArgumentValue", String.join(", ", occurrences));
         });
     }
 
-    private boolean mayRepeat() {
+    private boolean mayHaveDuplicates() {
         String[] names = new String[values.size()];
         int count = 0;
         for (Map.Entry<String, List<String>> each : values.entrySet()) {

@@ -60,7 +60,7 @@ public final class XmlElement {
                 throw S3Error.MALFORMED_XML.failure("expected element " + root + ", got " + found.name);
             KnownElements.require(found);
             return found;
-        } catch (XMLStreamException malformed) {
+        } catch (XMLStreamException e) {
             throw S3Error.MALFORMED_XML.failure();
         }
     }

@@ -37,7 +37,7 @@ public final class AclHandlers {
     }
 
     private AccessControlList shown(String bucket, Entry entry) throws IOException {
-        return ObjectAttributes.rules(settings.bucket(bucket)).shown(ObjectAttributes.acl(entry));
+        return ObjectAttributes.rules(settings.bucket(bucket)).reported(ObjectAttributes.acl(entry));
     }
 
     public Response putBucketAcl(S3Call call) throws IOException {

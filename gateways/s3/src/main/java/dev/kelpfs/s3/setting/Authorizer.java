@@ -10,7 +10,7 @@ import dev.kelpfs.identity.policy.PolicyRequest;
 import dev.kelpfs.s3.acl.AclPermission;
 import dev.kelpfs.s3.acl.AclRules;
 import dev.kelpfs.s3.acl.ObjectOwnership;
-import dev.kelpfs.s3.acl.PublicAccessBlock.Part;
+import dev.kelpfs.s3.acl.PublicAccessBlock.Setting;
 import dev.kelpfs.s3.object.CopySource;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTags;
@@ -23,7 +23,7 @@ import dev.kelpfs.s3.protocol.ObjectAddress;
 import dev.kelpfs.s3.protocol.QueryParameters;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.TagSet;
-import dev.kelpfs.s3.setting.RequestKeys.Sent;
+import dev.kelpfs.s3.setting.RequestKeys.RequestData;
 import dev.kelpfs.wire.filer.Entry;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
@@ -118,13 +118,13 @@ public final class Authorizer {
                             found -> found.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
                     .orElse(ByteString.EMPTY);
             String version = version(request, parameters, operation);
-            Sent sent = new Sent(request, headers, parameters, body);
+            RequestData sent = new RequestData(request, headers, parameters, body);
             RequestKeys keys = keys(sent, new RequestKeys.Caller(caller, isAnonymous), operation, bucket, key);
             Decision bucketResult = Decision.NONE;
             Decision callerDecision = Decision.NONE;
             boolean isOtherAccount =
                     entry.isPresent() && identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry.get()));
-            boolean isForeign = isOtherAccount && !isAnonymous;
+            boolean isCrossAccount = isOtherAccount && !isAnonymous;
             boolean hasPolicies = !policy.isEmpty()
                     || !caller.policies().isEmpty()
                     || !caller.principal().limits().isEmpty();
@@ -151,12 +151,12 @@ public final class Authorizer {
                     PolicyRequest bySession =
                             policyRequest.withPrincipals(caller.principal().ownNames());
                     return bucketResult == Decision.ALLOW
-                            && !isForeign
+                            && !isCrossAccount
                             && !caller.principal().isUser()
                             && decide(policy, entry.orElseThrow(), caller, isAnonymous, bySession) == Decision.ALLOW;
                 }
             }
-            if (isForeign) {
+            if (isCrossAccount) {
                 boolean isAllowedByCaller = callerDecision == Decision.ALLOW
                         || caller.isAllowed(operation.action(), bucket, path)
                         || representsAccount(bucket, caller, keys);
@@ -188,7 +188,7 @@ public final class Authorizer {
             @Override
             public Reasons explain(S3Operation operation, String bucket, String key) throws IOException {
                 RequestKeys keys = keys(
-                        new Sent(request, headers, parameters, body),
+                        new RequestData(request, headers, parameters, body),
                         new RequestKeys.Caller(caller, isAnonymous),
                         operation,
                         bucket,
@@ -199,7 +199,7 @@ public final class Authorizer {
                         "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key),
                         keys::values);
                 Optional<Entry> entry = objects.findBucket(bucket);
-                boolean isForeign = !isAnonymous
+                boolean isCrossAccount = !isAnonymous
                         && entry.isPresent()
                         && identities.get().isCrossAccount(caller, ObjectAttributes.owner(entry.get()));
                 Optional<Policy> policy = entry.map(
@@ -208,7 +208,7 @@ public final class Authorizer {
                         .map(text -> policies.get(text));
                 boolean canReadPolicy =
                         policy.isPresent() && decisions.allow(S3Operation.GET_BUCKET_POLICY, bucket, "");
-                return DenialReasons.of(caller, policyRequest, policy, canReadPolicy, isForeign);
+                return DenialReasons.of(caller, policyRequest, policy, canReadPolicy, isCrossAccount);
             }
         };
     }
@@ -220,7 +220,8 @@ public final class Authorizer {
         return operation.ofLatest() == operation ? "" : named;
     }
 
-    private RequestKeys keys(Sent sent, RequestKeys.Caller caller, S3Operation operation, String bucket, String key) {
+    private RequestKeys keys(
+            RequestData sent, RequestKeys.Caller caller, S3Operation operation, String bucket, String key) {
         String version = version(sent.request(), sent.parameters(), operation);
         return new RequestKeys(
                 sent,
@@ -335,7 +336,7 @@ public final class Authorizer {
         Decision decision = policy.decide(request);
         boolean isRestricted = decision == Decision.ALLOW
                 && policy.isPublic()
-                && ObjectAttributes.rules(bucket).block().has(Part.RESTRICT_PUBLIC_BUCKETS)
+                && ObjectAttributes.rules(bucket).block().has(Setting.RESTRICT_PUBLIC_BUCKETS)
                 && (isAnonymous || !caller.account().id().equals(ObjectAttributes.owner(bucket)));
         return isRestricted ? Decision.NONE : decision;
     }

@@ -31,7 +31,7 @@ public final class BucketSettings {
     static BucketMetadata metadata(Entry bucket) {
         try {
             return BucketMetadata.parseFrom(bucket.getContent());
-        } catch (InvalidProtocolBufferException malformed) {
+        } catch (InvalidProtocolBufferException e) {
             return BucketMetadata.getDefaultInstance();
         }
     }

@@ -96,7 +96,7 @@ public final class CorsHandlers {
         try {
             BucketMetadata metadata = BucketSettings.metadata(settings.bucket(bucket));
             return metadata.hasCors() ? metadata.getCors() : defaultRules;
-        } catch (S3Exception missing) {
+        } catch (S3Exception e) {
             return defaultRules;
         }
     }

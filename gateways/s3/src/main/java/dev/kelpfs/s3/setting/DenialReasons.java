@@ -24,10 +24,10 @@ final class DenialReasons {
             PolicyRequest request,
             Optional<Policy> bucketPolicy,
             boolean canReadPolicy,
-            boolean isForeign) {
-        Optional<Reason> own = caller.explain(request).filter(reason -> reason.decision() == Decision.DENY);
-        if (own.isPresent()) {
-            String full = " with an explicit deny: " + own.get();
+            boolean isCrossAccount) {
+        Optional<Reason> identityDenial = caller.explain(request).filter(reason -> reason.decision() == Decision.DENY);
+        if (identityDenial.isPresent()) {
+            String full = " with an explicit deny: " + identityDenial.get();
             // Show the denying statement only to users: a role's policies may belong to another account.
             return new Reasons(
                     full,
@@ -43,9 +43,9 @@ final class DenialReasons {
         }
         if (!caller.isWithinLimits(request)) return same(" because no session policy allows it");
         boolean isAllowedByCaller = caller.explain(request).isPresent();
-        if (isForeign && isAllowedByCaller)
+        if (isCrossAccount && isAllowedByCaller)
             return same(" because the bucket belongs to another account, which does not allow it");
-        return same(" because no identity-based policy" + (isForeign ? "" : " or bucket policy") + " allows it");
+        return same(" because no identity-based policy" + (isCrossAccount ? "" : " or bucket policy") + " allows it");
     }
 
     private static Reasons same(String text) {

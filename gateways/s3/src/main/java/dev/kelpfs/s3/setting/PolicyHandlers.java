@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.s3.acl.PublicAccessBlock;
-import dev.kelpfs.s3.acl.PublicAccessBlock.Part;
+import dev.kelpfs.s3.acl.PublicAccessBlock.Setting;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.S3Error;
@@ -61,11 +61,11 @@ public final class PolicyHandlers {
             Policy policy = Policy.parse(new String(document, StandardCharsets.UTF_8));
             policy.requireScopedTo(PolicyActions.ALL, "arn:aws:s3:::" + call.bucket());
             policy.conditionKeys().forEach(RequestKeys::requireKnown);
-            if (block.has(Part.BLOCK_PUBLIC_POLICY) && policy.isPublic()) {
+            if (block.has(Setting.BLOCK_PUBLIC_POLICY) && policy.isPublic()) {
                 throw S3Error.ACCESS_DENIED.failure("the bucket blocks public policies");
             }
-        } catch (IllegalArgumentException invalid) {
-            throw S3Error.MALFORMED_POLICY.failure(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw S3Error.MALFORMED_POLICY.failure(String.valueOf(e.getMessage()));
         }
         settings.change(call.bucket(), entry -> entry.putExtended(ATTRIBUTE, ByteString.copyFrom(document)));
         return Response.of(204);

@@ -37,7 +37,7 @@ final class RequestKeys {
     private static final String RESOURCE_TAG = "s3:resourcetag/";
 
     /** The supported {@code s3:} condition keys. */
-    private static final Set<String> KNOWN = Set.of(
+    private static final Set<String> SUPPORTED_KEYS = Set.of(
             "s3:authtype",
             "s3:signatureversion",
             "s3:signatureage",
@@ -79,7 +79,7 @@ final class RequestKeys {
      *
      * @param headers the request headers, or the equivalent form fields
      */
-    record Sent(Request request, HttpHeaders headers, QueryParameters parameters, RequestDocument body) {}
+    record RequestData(Request request, HttpHeaders headers, QueryParameters parameters, RequestDocument body) {}
 
     /**
      * The caller.
@@ -97,7 +97,7 @@ final class RequestKeys {
      * @param newTags the tags in the request body; those in the headers are added
      */
     RequestKeys(
-            Sent sent,
+            RequestData sent,
             Caller caller,
             Instant now,
             boolean isSecure,
@@ -157,7 +157,7 @@ final class RequestKeys {
      */
     static void requireKnown(String key) {
         boolean isKnown = key.startsWith("aws:")
-                || KNOWN.contains(key)
+                || SUPPORTED_KEYS.contains(key)
                 || ACCESS_POINT_KEYS.contains(key)
                 || Stream.of("s3:x-amz-", "sts:", EXISTING_TAG, REQUEST_TAG, RESOURCE_TAG)
                         .anyMatch(key::startsWith);
@@ -200,8 +200,8 @@ final class RequestKeys {
         try {
             String value = XmlElement.parse(body.bytes(), root).text(element);
             return value.isEmpty() ? List.of() : List.of(value);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -214,7 +214,7 @@ final class RequestKeys {
             Duration remaining = Duration.between(now, OffsetDateTime.parse(until.getFirst()));
             return List.of(Long.toString(
                     Math.ceilDiv(remaining.toMillis(), Duration.ofDays(1).toMillis())));
-        } catch (DateTimeParseException rejectedLater) {
+        } catch (DateTimeParseException e) {
             return List.of();
         }
     }
@@ -226,7 +226,7 @@ final class RequestKeys {
             Instant signed =
                     LocalDateTime.parse(parameters.text("X-Amz-Date"), SIGNED).toInstant(ZoneOffset.UTC);
             return List.of(Long.toString(Duration.between(signed, now).toMillis()));
-        } catch (DateTimeParseException notInUrl) {
+        } catch (DateTimeParseException e) {
             return List.of();
         }
     }
@@ -262,8 +262,8 @@ final class RequestKeys {
     private static Map<String, String> read(TagSource source) {
         try {
             return source.get();
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -40,7 +40,7 @@ public final class FormSignatures {
                 .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(
                         "x-amz-credential must be <key id>/<yyyyMMdd>/<region>/s3/aws4_request"));
         KeyHolder holder = holders.find(scope.accessKeyId(), field.apply("x-amz-security-token"));
-        if (Hmac.isSame(Hmac.hex(scope.signingKey(holder.key().secret()), policy), signature)) return used(holder);
+        if (Hmac.isSame(Hmac.hex(scope.signingKey(holder.key().secret()), policy), signature)) return recordUse(holder);
         throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure();
     }
 
@@ -49,11 +49,11 @@ public final class FormSignatures {
         if (accessKeyId.isEmpty())
             throw S3Error.INVALID_ARGUMENT.failure("Bucket POST must contain a field named 'AWSAccessKeyId'.");
         KeyHolder holder = holders.find(accessKeyId, field.apply("x-amz-security-token"));
-        if (Hmac.isSame(Hmac.sha1Base64(holder.key().secret(), policy), signature)) return used(holder);
+        if (Hmac.isSame(Hmac.sha1Base64(holder.key().secret(), policy), signature)) return recordUse(holder);
         throw S3Error.SIGNATURE_DOES_NOT_MATCH.failure();
     }
 
-    private Identity used(KeyHolder holder) {
+    private Identity recordUse(KeyHolder holder) {
         holders.recordUse(holder);
         return holder.identity();
     }

@@ -27,8 +27,8 @@ final class Hmac {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(new byte[1], ALGORITHM));
             return mac;
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every JVM must support " + ALGORITHM, missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
         }
     }
 
@@ -37,8 +37,8 @@ final class Hmac {
             Mac mac = (Mac) MAC.clone();
             mac.init(new SecretKeySpec(key, ALGORITHM));
             return mac.doFinal(text.getBytes(StandardCharsets.ISO_8859_1));
-        } catch (GeneralSecurityException | CloneNotSupportedException missing) {
-            throw new IllegalStateException("every JVM must support " + ALGORITHM, missing);
+        } catch (GeneralSecurityException | CloneNotSupportedException e) {
+            throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
         }
     }
 
@@ -52,15 +52,15 @@ final class Hmac {
             Mac mac = Mac.getInstance("HmacSHA1");
             mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), "HmacSHA1"));
             return Base64.getEncoder().encodeToString(mac.doFinal(text.getBytes(StandardCharsets.ISO_8859_1)));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every JVM must support HmacSHA1", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every JVM must support HmacSHA1", e);
         }
     }
 
     static MessageDigest sha256() {
         try {
             return (MessageDigest) SHA_256.clone();
-        } catch (CloneNotSupportedException otherProvider) {
+        } catch (CloneNotSupportedException e) {
             return newSha256();
         }
     }
@@ -68,8 +68,8 @@ final class Hmac {
     private static MessageDigest newSha256() {
         try {
             return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JVM must support SHA-256", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM must support SHA-256", e);
         }
     }
 

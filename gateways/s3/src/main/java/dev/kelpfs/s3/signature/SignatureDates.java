@@ -32,7 +32,7 @@ final class SignatureDates {
         try {
             return Optional.of(OffsetDateTime.parse(text, DateTimeFormatter.RFC_1123_DATE_TIME)
                     .toInstant());
-        } catch (DateTimeParseException mismatch) {
+        } catch (DateTimeParseException e) {
             return OBSOLETE_FORMATS.stream()
                     .flatMap(form -> parse(text, form).stream())
                     .findFirst();
@@ -42,7 +42,7 @@ final class SignatureDates {
     private static Optional<Instant> parse(String text, DateTimeFormatter form) {
         try {
             return Optional.of(LocalDateTime.parse(text, form).toInstant(ZoneOffset.UTC));
-        } catch (DateTimeParseException mismatch) {
+        } catch (DateTimeParseException e) {
             return Optional.empty();
         }
     }

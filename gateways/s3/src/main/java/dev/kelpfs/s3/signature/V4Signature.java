@@ -96,7 +96,7 @@ record V4Signature(
         long seconds;
         try {
             seconds = Long.parseLong(text);
-        } catch (NumberFormatException noNumber) {
+        } catch (NumberFormatException e) {
             throw invalidUrl("X-Amz-Expires should be a number, got " + text);
         }
         if (seconds < 0) throw invalidUrl("X-Amz-Expires must be non-negative, got " + text);
@@ -135,7 +135,7 @@ record V4Signature(
                                 number(0, 4), number(4, 6), number(6, 8), number(9, 11), number(11, 13), number(13, 15))
                         .toInstant(ZoneOffset.UTC);
             }
-        } catch (DateTimeException noTime) {
+        } catch (DateTimeException e) {
             // Rejected below.
         }
         throw validity.isPresent()

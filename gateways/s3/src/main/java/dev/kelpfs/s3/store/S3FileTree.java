@@ -30,8 +30,8 @@ public final class S3FileTree extends ForwardingFileTree {
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
         try {
             return changeObjects(paths, step);
-        } catch (FilerException failed) {
-            throw toS3Exception(failed);
+        } catch (FilerException e) {
+            throw toS3Exception(e);
         }
     }
 
@@ -44,14 +44,14 @@ public final class S3FileTree extends ForwardingFileTree {
     public <P, T> T write(
             EntryPath path,
             InputStream content,
-            WriteSpec terms,
+            WriteSpec spec,
             ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step)
             throws IOException {
         try {
-            return super.write(path, content, terms, preparation, step);
-        } catch (FilerException failed) {
-            throw toS3Exception(failed);
+            return super.write(path, content, spec, preparation, step);
+        } catch (FilerException e) {
+            throw toS3Exception(e);
         }
     }
 
@@ -61,11 +61,11 @@ public final class S3FileTree extends ForwardingFileTree {
      * @throws S3Exception if a filer rule rejects the data
      */
     @Override
-    public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
+    public WrittenContent store(EntryPath path, InputStream content, WriteSpec spec) throws IOException {
         try {
-            return super.store(path, content, terms);
-        } catch (FilerException failed) {
-            throw toS3Exception(failed);
+            return super.store(path, content, spec);
+        } catch (FilerException e) {
+            throw toS3Exception(e);
         }
     }
 
@@ -78,11 +78,11 @@ public final class S3FileTree extends ForwardingFileTree {
     public Entry fetch(EntryPath path, Entry entry) throws IOException {
         try {
             return super.fetch(path, entry);
-        } catch (FilerException | KelpException unreachable) {
-            throw unreachable;
-        } catch (IOException failed) {
+        } catch (FilerException | KelpException e) {
+            throw e;
+        } catch (IOException e) {
             throw S3Error.SERVICE_UNAVAILABLE.failure(
-                    "failed to fetch the content from remote storage: " + failed.getMessage());
+                    "failed to fetch the content from remote storage: " + e.getMessage());
         }
     }
 

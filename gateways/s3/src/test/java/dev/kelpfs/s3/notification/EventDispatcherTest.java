@@ -51,7 +51,7 @@ class EventDispatcherTest {
                         otherStarted.await();
                         throw new GoneException("410");
                     }
-                } catch (InterruptedException closing) {
+                } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
             }

@@ -46,8 +46,8 @@ public final class HostKeys {
             Iterable<KeyPair> found = SecurityUtils.loadKeyPairIdentities(
                     null, NamedResource.ofName(name), in, FilePasswordProvider.EMPTY);
             if (found != null) found.forEach(keys::add);
-        } catch (GeneralSecurityException | IOException invalid) {
-            throw new IOException(name + " is not a usable private key: " + invalid.getMessage(), invalid);
+        } catch (GeneralSecurityException | IOException e) {
+            throw new IOException(name + " is not a usable private key: " + e.getMessage(), e);
         }
         if (keys.isEmpty())
             throw new IOException(
@@ -71,10 +71,9 @@ public final class HostKeys {
                         new String(in.readAllBytes(), US_ASCII).lines().toList()) keys.add(pair(line.split(" ")));
                 return keys;
             }
-        } catch (GeneralSecurityException | IllegalArgumentException | IndexOutOfBoundsException corrupt) {
+        } catch (GeneralSecurityException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IOException(
-                    FILE + " is corrupt; delete it to generate new keys, which clients will then have to accept",
-                    corrupt);
+                    FILE + " is corrupt; delete it to generate new keys, which clients will then have to accept", e);
         }
     }
 

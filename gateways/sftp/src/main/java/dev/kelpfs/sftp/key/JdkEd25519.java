@@ -89,15 +89,15 @@ final class JdkEd25519 implements EdDSASupport<EdECPublicKey, EdECPrivateKey> {
     public EdECPublicKey recoverEDDSAPublicKey(PrivateKey key) throws GeneralSecurityException {
         byte[] seed = getPrivateKeyData((EdECPrivateKey) key);
         KeyPairGenerator generator = KeyPairGenerator.getInstance(ALGORITHM);
-        generator.initialize(NamedParameterSpec.ED25519, new KnownBytes(seed));
+        generator.initialize(NamedParameterSpec.ED25519, new FixedSeedRandom(seed));
         return (EdECPublicKey) generator.generateKeyPair().getPublic();
     }
 
-    private static final class KnownBytes extends SecureRandom {
+    private static final class FixedSeedRandom extends SecureRandom {
         private static final long serialVersionUID = 1L;
         private final byte[] known;
 
-        KnownBytes(byte[] known) {
+        FixedSeedRandom(byte[] known) {
             this.known = known;
         }
 

@@ -28,7 +28,7 @@ final class FileHandles {
     private static final String PART = ".part";
 
     private final FileTree files;
-    private final Map<EntryPath, Shared> byPath = new HashMap<>();
+    private final Map<EntryPath, SharedFile> byPath = new HashMap<>();
     private final Set<Handle> handles = new HashSet<>();
     private boolean isInterrupted;
 
@@ -38,7 +38,7 @@ final class FileHandles {
         OpenFile open() throws IOException;
     }
 
-    private static final class Shared {
+    private static final class SharedFile {
         final OpenFile file;
         int handles;
         int writers;
@@ -46,17 +46,17 @@ final class FileHandles {
         /** Whether the entry is an empty placeholder that reserves the name for this session. */
         boolean isReserved;
 
-        Shared(OpenFile file) {
+        SharedFile(OpenFile file) {
             this.file = file;
         }
     }
 
     /** A client's file handle. */
     final class Handle {
-        private final Shared shared;
+        private final SharedFile shared;
         private final boolean writes;
 
-        private Handle(Shared shared, boolean writes) {
+        private Handle(SharedFile shared, boolean writes) {
             this.shared = shared;
             this.writes = writes;
         }
@@ -93,12 +93,12 @@ final class FileHandles {
     }
 
     synchronized Handle open(EntryPath path, boolean writes, Opener opener) throws IOException {
-        Shared shared = byPath.get(path);
+        SharedFile shared = byPath.get(path);
         if (shared != null && !shared.file.isChanged()) {
             // Another client may have changed, replaced or deleted the file since this session opened it. Existing
             // readers keep the old content.
             Optional<Entry> now = files.find(path);
-            if (now.isPresent() && (shared.writers > 0 || shared.file.isAt(now.get()))) {
+            if (now.isPresent() && (shared.writers > 0 || shared.file.isUpToDate(now.get()))) {
                 shared.file.refresh(now.get());
             } else {
                 deleted(path);
@@ -106,7 +106,7 @@ final class FileHandles {
             }
         }
         if (shared == null) {
-            shared = new Shared(opener.open());
+            shared = new SharedFile(opener.open());
             byPath.put(path, shared);
         }
         shared.handles++;
@@ -126,24 +126,24 @@ final class FileHandles {
 
     private synchronized void close(Handle handle, boolean isComplete) throws IOException {
         if (!handles.remove(handle)) return;
-        Shared shared = handle.shared;
+        SharedFile shared = handle.shared;
         boolean isLast = --shared.handles == 0;
         if (handle.writes) shared.writers--;
         if (isLast && !shared.isDeleted) byPath.remove(shared.file.path());
         try {
             if (handle.writes && isComplete) handle.commit();
             else if (isLast && shared.file.isChanged() && !shared.isDeleted) savePartialUpload(shared);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             // Also log the failure, because some clients ignore the response to a close.
-            LOG.warn("failed to store the writes to {}: {}", shared.file.path(), failed.getMessage());
-            throw failed;
+            LOG.warn("failed to store the writes to {}: {}", shared.file.path(), e.getMessage());
+            throw e;
         } finally {
             // Keep the data while other handles are open, so that closing them can retry the commit.
             if (isLast) shared.file.discard();
         }
     }
 
-    private void savePartialUpload(Shared shared) throws IOException {
+    private void savePartialUpload(SharedFile shared) throws IOException {
         OpenFile file = shared.file;
         // As on a local disk, acknowledged writes to an existing file take effect.
         if (!file.isEntirelyNew()) {
@@ -196,7 +196,7 @@ final class FileHandles {
      * @return false if it is not open
      */
     synchronized boolean change(EntryPath path, UnaryOperator<FuseAttributes.Builder> change) throws IOException {
-        Shared shared = byPath.get(path);
+        SharedFile shared = byPath.get(path);
         if (shared == null) return false;
         boolean isOnlyChange = !shared.file.isChanged();
         shared.file.change(change);
@@ -240,7 +240,7 @@ final class FileHandles {
     }
 
     synchronized void commitBelow(EntryPath path) throws IOException {
-        for (Shared shared : byPath.values()) {
+        for (SharedFile shared : byPath.values()) {
             EntryPath at = shared.file.path();
             if (at.equals(path) || at.isBelow(path)) shared.file.commit();
         }
@@ -249,7 +249,7 @@ final class FileHandles {
     private void moved(EntryPath from, EntryPath to) {
         for (EntryPath path : List.copyOf(byPath.keySet())) {
             if (!path.equals(from) && !path.isBelow(from)) continue;
-            Shared shared = requireNonNull(byPath.remove(path));
+            SharedFile shared = requireNonNull(byPath.remove(path));
             shared.file.moved(path.moved(from, to));
             byPath.put(shared.file.path(), shared);
         }
@@ -271,8 +271,8 @@ final class FileHandles {
         for (Handle handle : List.copyOf(handles)) {
             try {
                 close(handle, false);
-            } catch (IOException failed) {
-                LOG.error("the writes to {} are lost: {}", handle.file().path(), failed.getMessage());
+            } catch (IOException e) {
+                LOG.error("the writes to {} are lost: {}", handle.file().path(), e.getMessage());
             }
         }
     }

@@ -201,9 +201,9 @@ public final class SessionFiles {
         try {
             if (writes && (isExclusive || options.contains(StandardOpenOption.TRUNCATE_EXISTING)))
                 handle.file().truncate(0);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             handle.close(false);
-            throw failed;
+            throw e;
         }
         return new TreeChannel(handle, reads, writes, options.contains(StandardOpenOption.APPEND));
     }
@@ -385,8 +385,8 @@ public final class SessionFiles {
     private <T> T translated(EntryPath path, Work<T> work) throws IOException {
         try {
             return work.run();
-        } catch (FilerException rejected) {
-            throw SftpErrors.translate(userPath(path), rejected);
+        } catch (FilerException e) {
+            throw SftpErrors.translate(userPath(path), e);
         }
     }
 }

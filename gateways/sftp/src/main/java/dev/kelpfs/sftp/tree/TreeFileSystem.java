@@ -96,7 +96,7 @@ public final class TreeFileSystem extends BaseFileSystem<TreePath> {
             public GroupPrincipal lookupPrincipalByGroupName(String name) throws IOException {
                 try {
                     return new NumberedPrincipal(Integer.parseUnsignedInt(name));
-                } catch (NumberFormatException notNumeric) {
+                } catch (NumberFormatException e) {
                     throw new FileSystemException(name, null, "owners must be numeric IDs");
                 }
             }

@@ -51,8 +51,8 @@ final class TreePath extends BasePath<TreePath, TreeFileSystem> {
     static EntryPath parse(String text) {
         try {
             return EntryPath.parse(text);
-        } catch (EntryPathException invalid) {
-            throw new InvalidPathException(text, String.valueOf(invalid.getMessage()));
+        } catch (EntryPathException e) {
+            throw new InvalidPathException(text, String.valueOf(e.getMessage()));
         }
     }
 }

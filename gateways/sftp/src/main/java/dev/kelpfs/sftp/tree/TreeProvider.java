@@ -87,8 +87,8 @@ final class TreeProvider extends FileSystemProvider {
                         .filter(path -> {
                             try {
                                 return filter.accept(path);
-                            } catch (IOException failed) {
-                                throw new UncheckedIOException(failed);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
                             }
                         })
                         .iterator();

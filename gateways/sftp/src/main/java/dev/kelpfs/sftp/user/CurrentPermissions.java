@@ -10,27 +10,31 @@ import java.util.function.Supplier;
  *
  * @param supplier supplies the permissions, or empty if the user no longer exists
  */
-record CurrentPermissions(Supplier<Optional<FilePermissions>> now) implements FilePermissions {
+record CurrentPermissions(Supplier<Optional<FilePermissions>> supplier) implements FilePermissions {
     @Override
     public boolean allow(Use use, EntryPath path) {
-        return now.get().filter(permissions -> permissions.allow(use, path)).isPresent();
+        return supplier.get()
+                .filter(permissions -> permissions.allow(use, path))
+                .isPresent();
     }
 
     @Override
     public boolean allowTree(Use use, EntryPath path) {
-        return now.get().filter(permissions -> permissions.allowTree(use, path)).isPresent();
+        return supplier.get()
+                .filter(permissions -> permissions.allowTree(use, path))
+                .isPresent();
     }
 
     @Override
     public boolean allowNewPath(EntryPath from, EntryPath to) {
-        return now.get()
+        return supplier.get()
                 .filter(permissions -> permissions.allowNewPath(from, to))
                 .isPresent();
     }
 
     @Override
     public boolean needsPerFileCheck(EntryPath directory) {
-        return now.get()
+        return supplier.get()
                 .filter(permissions -> permissions.needsPerFileCheck(directory))
                 .isPresent();
     }

@@ -59,8 +59,8 @@ public final class SftpUsers {
     public static SftpUsers open(Source source, StoredIdentities identities, FileAccess access) throws IOException {
         try {
             return new SftpUsers(source, source.read(), identities, access);
-        } catch (IllegalArgumentException invalid) {
-            throw new IOException("invalid users file: " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("invalid users file: " + e.getMessage(), e);
         }
     }
 
@@ -68,8 +68,8 @@ public final class SftpUsers {
     public void reload() {
         try {
             file = source.read();
-        } catch (IOException | IllegalArgumentException unusable) {
-            LOG.error("cannot reload the users file; keeping the previous users: {}", unusable.getMessage());
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.error("cannot reload the users file; keeping the previous users: {}", e.getMessage());
         }
     }
 
@@ -118,14 +118,14 @@ public final class SftpUsers {
      *
      * @param stored the plaintext password or a bcrypt hash
      */
-    private static boolean isPassword(String stored, String given) {
+    private static boolean isPassword(String stored, String provided) {
         if (stored.isEmpty()) return false;
         if (!stored.matches("\\$2[aby]\\$[0-9]{2}\\$.{53}"))
-            return MessageDigest.isEqual(stored.getBytes(UTF_8), given.getBytes(UTF_8));
+            return MessageDigest.isEqual(stored.getBytes(UTF_8), provided.getBytes(UTF_8));
         // Normalize the bcrypt prefix: $2a, $2b and $2y all denote the same algorithm.
         String hash = "$2a" + stored.substring(3);
         return MessageDigest.isEqual(
-                hash.getBytes(UTF_8), BCrypt.hashpw(given, hash).getBytes(UTF_8));
+                hash.getBytes(UTF_8), BCrypt.hashpw(provided, hash).getBytes(UTF_8));
     }
 
     /**
@@ -144,8 +144,8 @@ public final class SftpUsers {
             AuthorizedKeyEntry entry = AuthorizedKeyEntry.parseAuthorizedKeyEntry(line);
             return entry != null
                     && KeyUtils.compareKeys(entry.resolvePublicKey(null, PublicKeyEntryResolver.FAILING), key);
-        } catch (IOException | GeneralSecurityException | IllegalArgumentException unusable) {
-            LOG.warn("user {} has an unusable public key: {}", name, unusable.getMessage());
+        } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
+            LOG.warn("user {} has an unusable public key: {}", name, e.getMessage());
             return false;
         }
     }

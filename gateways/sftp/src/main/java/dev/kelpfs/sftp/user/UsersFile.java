@@ -45,8 +45,8 @@ public final class UsersFile {
         ListValue.Builder list = ListValue.newBuilder();
         try {
             JsonFormat.parser().merge(json, list);
-        } catch (InvalidProtocolBufferException invalid) {
-            throw new IllegalArgumentException("expected a JSON list of users: " + invalid.getMessage(), invalid);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("expected a JSON list of users: " + e.getMessage(), e);
         }
         Map<String, Account> accounts = new HashMap<>();
         for (Value each : list.getValuesList()) {
@@ -77,8 +77,8 @@ public final class UsersFile {
                             PathPermissions.parse(permissions)),
                     text(user, "Password"),
                     texts(field(user, "PublicKeys")));
-        } catch (IllegalArgumentException invalid) {
-            throw new IllegalArgumentException("user " + name + ": " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("user " + name + ": " + e.getMessage(), e);
         }
     }
 

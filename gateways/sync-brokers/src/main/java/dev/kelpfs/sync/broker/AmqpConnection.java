@@ -55,12 +55,12 @@ final class AmqpConnection implements BrokerConnection {
     static AmqpConnection connect(ConnectionFactory factory, List<Address> brokers, Route route) throws IOException {
         try {
             return new AmqpConnection(factory.newConnection(brokers, "kelp"), route);
-        } catch (TimeoutException timeout) {
-            throw new IOException("AMQP handshake timed out", timeout);
-        } catch (IOException failed) {
-            throw failed.getCause() instanceof ShutdownSignalException rejected
+        } catch (TimeoutException e) {
+            throw new IOException("AMQP handshake timed out", e);
+        } catch (IOException e) {
+            throw e.getCause() instanceof ShutdownSignalException rejected
                     ? failure(rejected)
-                    : new IOException(Reason.of(failed), failed);
+                    : new IOException(Reason.of(e), e);
         }
     }
 
@@ -84,10 +84,10 @@ final class AmqpConnection implements BrokerConnection {
                         + route.key + "\"");
             }
             idle.addFirst(sender);
-        } catch (TimeoutException timeout) {
-            throw new IOException("timed out waiting for the broker to confirm a message", timeout);
-        } catch (ShutdownSignalException closed) {
-            throw failure(closed);
+        } catch (TimeoutException e) {
+            throw new IOException("timed out waiting for the broker to confirm a message", e);
+        } catch (ShutdownSignalException e) {
+            throw failure(e);
         }
     }
 

@@ -56,22 +56,20 @@ final class BrokerQueue implements MessageQueue {
             BrokerConnection open = connection().get(CONNECT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             try {
                 open.send(json.getBytes(StandardCharsets.UTF_8));
-            } catch (IOException | RuntimeException failed) {
+            } catch (IOException | RuntimeException e) {
                 // If interrupted, leave closing to the interrupting thread: client libraries do not close cleanly on an
                 // interrupted thread.
                 if (!Thread.currentThread().isInterrupted()) open.close();
-                throw failed;
+                throw e;
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a message");
-        } catch (TimeoutException timeout) {
-            throw new IOException("timed out connecting to " + hosts, timeout);
-        } catch (ExecutionException unreachable) {
+        } catch (TimeoutException e) {
+            throw new IOException("timed out connecting to " + hosts, e);
+        } catch (ExecutionException e) {
             throw new IOException(
-                    hosts + " is unreachable: "
-                            + requireNonNull(unreachable.getCause()).getMessage(),
-                    unreachable);
+                    hosts + " is unreachable: " + requireNonNull(e.getCause()).getMessage(), e);
         }
     }
 
@@ -94,10 +92,10 @@ final class BrokerQueue implements MessageQueue {
     private void connect(CompletableFuture<BrokerConnection> result) {
         try {
             result.complete(connector.connect());
-        } catch (IOException unreachable) {
-            result.completeExceptionally(unreachable);
-        } catch (InterruptedException | RuntimeException | LinkageError broken) {
-            result.completeExceptionally(new IOException(broken.toString(), broken));
+        } catch (IOException e) {
+            result.completeExceptionally(e);
+        } catch (InterruptedException | RuntimeException | LinkageError e) {
+            result.completeExceptionally(new IOException(e.toString(), e));
         }
     }
 

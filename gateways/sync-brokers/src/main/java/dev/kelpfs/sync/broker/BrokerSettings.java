@@ -36,8 +36,9 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
     /** Returns the broker addresses, each with an optional port. */
     List<String> hosts() throws ConfigurationException {
         required("hosts");
-        List<String> hosts =
-                configuration.texts(key("hosts")).stream().map(String::strip).toList();
+        List<String> hosts = configuration.stringList(key("hosts")).stream()
+                .map(String::strip)
+                .toList();
         if (hosts.stream().allMatch(host -> host.matches(HOST))) return hosts;
         // Omit the value from the message, since it may contain a password.
         throw new ConfigurationException(
@@ -52,9 +53,9 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
     Optional<SSLContext> tls() throws ConfigurationException {
         Map<String, String> variables = new HashMap<>();
         Map.of("tls_ca_cert", "ca", "tls_client_cert", "cert", "tls_client_key", "key")
-                .forEach((name, own) -> {
+                .forEach((name, clientKey) -> {
                     if (!text(name, "").isEmpty())
-                        variables.put(Configuration.variable("https.client." + own), text(name, ""));
+                        variables.put(Configuration.variable("https.client." + clientKey), text(name, ""));
                 });
         if (!configuration.flag(key("tls_enabled"), false)) {
             if (variables.isEmpty()) return Optional.empty();
@@ -68,9 +69,8 @@ record BrokerSettings(String section, Configuration configuration, TextFileReade
                     .tls()
                     .orElseThrow()
                     .context());
-        } catch (ConfigurationException invalid) {
-            throw new ConfigurationException(
-                    "cannot load the certificates of " + section + ": " + invalid.getMessage(), invalid);
+        } catch (ConfigurationException e) {
+            throw new ConfigurationException("cannot load the certificates of " + section + ": " + e.getMessage(), e);
         }
     }
 }

@@ -26,7 +26,7 @@ final class NatsConnection implements BrokerConnection {
     private final String subject;
 
     /** Records the last connection error, which the client's exception omits. */
-    private static final class Problems implements ErrorListener {
+    private static final class LastErrorListener implements ErrorListener {
         private volatile String last = "";
 
         @Override
@@ -48,12 +48,11 @@ final class NatsConnection implements BrokerConnection {
     }
 
     static NatsConnection connect(Options.Builder options, String subject) throws IOException, InterruptedException {
-        Problems problems = new Problems();
+        LastErrorListener errors = new LastErrorListener();
         try {
-            return new NatsConnection(
-                    Nats.connect(options.errorListener(problems).build()), subject);
-        } catch (IOException unreachable) {
-            throw new IOException(problems.last.isEmpty() ? unreachable.getMessage() : problems.last, unreachable);
+            return new NatsConnection(Nats.connect(options.errorListener(errors).build()), subject);
+        } catch (IOException e) {
+            throw new IOException(errors.last.isEmpty() ? e.getMessage() : errors.last, e);
         }
     }
 
@@ -70,24 +69,24 @@ final class NatsConnection implements BrokerConnection {
                     subject,
                     message,
                     PublishOptions.builder().messageId(id(message)).build());
-        } catch (JetStreamApiException rejected) {
-            throw new IOException("the stream rejected the message: " + rejected.getErrorDescription(), rejected);
-        } catch (IllegalStateException disconnected) {
-            throw new IOException("lost the connection to the broker: " + disconnected.getMessage(), disconnected);
-        } catch (IOException failed) {
-            if (!String.valueOf(failed.getMessage()).contains("No Responders")) throw failed;
+        } catch (JetStreamApiException e) {
+            throw new IOException("the stream rejected the message: " + e.getErrorDescription(), e);
+        } catch (IllegalStateException e) {
+            throw new IOException("lost the connection to the broker: " + e.getMessage(), e);
+        } catch (IOException e) {
+            if (!String.valueOf(e.getMessage()).contains("No Responders")) throw e;
             throw new IOException(
                     "no JetStream stream captures subject " + subject + "; create one with: nats stream add --subjects="
                             + subject,
-                    failed);
+                    e);
         }
     }
 
     private static String id(byte[] message) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(message));
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JVM must support SHA-256", impossible);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM must support SHA-256", e);
         }
     }
 
@@ -95,7 +94,7 @@ final class NatsConnection implements BrokerConnection {
     public void close() {
         try {
             connection.close();
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -132,7 +132,7 @@ class BrokerProvidersTest {
                     client.getOutputStream().write(greeting.getBytes(StandardCharsets.US_ASCII));
                     Socket secure = context.getSocketFactory().createSocket(client, null, false);
                     received.add(new String(secure.getInputStream().readNBytes(4), StandardCharsets.US_ASCII));
-                } catch (IOException gone) {
+                } catch (IOException e) {
                     received.add("");
                 }
             }

@@ -78,7 +78,7 @@ class BrokerQueueTest {
                 senders.add(Thread.ofVirtual().start(() -> {
                     try {
                         queue.send("k", "m");
-                    } catch (IOException missing) {
+                    } catch (IOException e) {
                         // A failed send shows up in the count below.
                     }
                 }));

@@ -63,7 +63,8 @@ public final class KafkaProvider implements QueueProvider {
     private static <T> T with(Configuration configuration, BiFunction<String, Map<String, String>, T> client)
             throws ConfigurationException {
         Map<String, String> settings = new HashMap<>();
-        settings.put("bootstrap.servers", required("hosts", String.join(",", configuration.texts(SECTION + ".hosts"))));
+        settings.put(
+                "bootstrap.servers", required("hosts", String.join(",", configuration.stringList(SECTION + ".hosts"))));
         boolean isEncrypted = configuration.flag(SECTION + ".tls_enabled", false);
         boolean hasLogin = configuration.flag(SECTION + ".sasl_enabled", false);
         settings.put("security.protocol", (hasLogin ? "SASL_" : "") + (isEncrypted ? "SSL" : "PLAINTEXT"));
@@ -72,8 +73,8 @@ public final class KafkaProvider implements QueueProvider {
         try {
             String topic = required("topic", configuration.text(SECTION + ".topic", ""));
             return withModuleClassLoader(() -> client.apply(topic, settings));
-        } catch (KafkaException invalid) {
-            throw new ConfigurationException(SECTION + ": " + invalid.getMessage(), invalid);
+        } catch (KafkaException e) {
+            throw new ConfigurationException(SECTION + ": " + e.getMessage(), e);
         }
     }
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * next one for that path is sent. Other messages are sent the same way, as JSON.
  */
 final class KafkaQueue implements NotificationQueue, MessageQueue {
-    private static final int PARALLEL = 256;
+    private static final int PARALLELISM = 256;
     private static final Duration DELIVERY_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
@@ -61,7 +61,7 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
 
     @Override
     public int parallel() {
-        return PARALLEL;
+        return PARALLELISM;
     }
 
     private synchronized KafkaProducer<String, byte[]> producer() {
@@ -84,15 +84,15 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
             producer()
                     .send(new ProducerRecord<>(topic, key, value))
                     .get(2 * DELIVERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a change");
-        } catch (TimeoutException timeout) {
-            throw new IOException("timed out sending to topic " + topic, timeout);
-        } catch (ExecutionException failed) {
-            throw failure(key, failed.getCause() == null ? failed : failed.getCause());
-        } catch (KafkaException failed) {
-            throw failure(key, failed);
+        } catch (TimeoutException e) {
+            throw new IOException("timed out sending to topic " + topic, e);
+        } catch (ExecutionException e) {
+            throw failure(key, e.getCause() == null ? e : e.getCause());
+        } catch (KafkaException e) {
+            throw failure(key, e);
         }
     }
 

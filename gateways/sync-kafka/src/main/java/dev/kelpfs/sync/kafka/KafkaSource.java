@@ -71,10 +71,10 @@ final class KafkaSource implements ChangeQueue {
                 change(message).ifPresent(changes::add);
             if (changes.isEmpty()) probeBrokers();
             return changes;
-        } catch (InterruptException | WakeupException closing) {
+        } catch (InterruptException | WakeupException e) {
             throw new InterruptedIOException("interrupted while waiting for changes");
-        } catch (KafkaException unreachable) {
-            throw new IOException("cannot read " + name() + ": " + unreachable.getMessage(), unreachable);
+        } catch (KafkaException e) {
+            throw new IOException("cannot read " + name() + ": " + e.getMessage(), e);
         }
     }
 
@@ -96,7 +96,7 @@ final class KafkaSource implements ChangeQueue {
                         .setTsNs(TimeUnit.MILLISECONDS.toNanos(message.timestamp()))
                         .build());
             }
-        } catch (InvalidProtocolBufferException other) {
+        } catch (InvalidProtocolBufferException e) {
             // Not a filer event; probably written by another producer. Logged below.
         }
         LOG.warn(
@@ -111,11 +111,10 @@ final class KafkaSource implements ChangeQueue {
     public void acknowledge() throws IOException {
         try {
             consumer.commitSync();
-        } catch (InterruptException | WakeupException closing) {
+        } catch (InterruptException | WakeupException e) {
             throw new InterruptedIOException("interrupted while committing offsets");
-        } catch (KafkaException unreachable) {
-            throw new IOException(
-                    "failed to commit offsets for " + name() + ": " + unreachable.getMessage(), unreachable);
+        } catch (KafkaException e) {
+            throw new IOException("failed to commit offsets for " + name() + ": " + e.getMessage(), e);
         }
     }
 

@@ -163,7 +163,7 @@ class KafkaQueueIT {
         try {
             queue.send(created(name));
             return true;
-        } catch (IOException unavailable) {
+        } catch (IOException e) {
             return false;
         }
     }

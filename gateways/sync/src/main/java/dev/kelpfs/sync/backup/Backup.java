@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  * credentials are excluded. Thread-safe.
  */
 public final class Backup implements AutoCloseable {
-    private static final int PARALLEL = 32;
+    private static final int PARALLELISM = 32;
 
     /**
      * Backup options.
@@ -84,7 +84,7 @@ public final class Backup implements AutoCloseable {
                         random.nextInt(1, Integer.MAX_VALUE),
                         scope,
                         0,
-                        PARALLEL),
+                        PARALLELISM),
                 filer,
                 target(filer, scope, sink, options, EpochNanos.now(clock), ticker),
                 offsets,
@@ -106,7 +106,7 @@ public final class Backup implements AutoCloseable {
         OffsetStore failures = new OffsetStore(filer, ByteString.copyFromUtf8("replicate." + sink.address()));
         // Always copy the file's current state, because a queued message may refer to data that has since been deleted.
         BackupTarget target = target(filer, scope, sink, options, Long.MAX_VALUE, ticker);
-        return QueueFollower.start(queue, filer, target, sink.address(), scope, failures, PARALLEL, ticker);
+        return QueueFollower.start(queue, filer, target, sink.address(), scope, failures, PARALLELISM, ticker);
     }
 
     private static Scope scope(FilerClient filer, Options options) throws IOException {

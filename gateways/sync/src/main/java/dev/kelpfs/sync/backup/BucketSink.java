@@ -52,8 +52,8 @@ final class BucketSink implements Sink {
         try {
             // List a prefix that matches no object, to keep the response small.
             storage.list(bucket, prefix + ".kelp-check", object -> {});
-        } catch (StorageUnavailableException failed) {
-            if (failed.isRejection()) throw failed;
+        } catch (StorageUnavailableException e) {
+            if (e.isRejection()) throw e;
         }
     }
 

@@ -62,7 +62,7 @@ public final class SinkSettings {
      *
      * @param isDated whether files are grouped into directories by modification date
      */
-    public record Chosen(Sink sink, boolean isDated) {}
+    public record EnabledSink(Sink sink, boolean isDated) {}
 
     /**
      * Opens the enabled sink.
@@ -70,7 +70,7 @@ public final class SinkSettings {
      * @param files reads the credential files that a section refers to
      * @throws ConfigurationException unless exactly one sink is enabled, and it is supported and fully configured
      */
-    public static Chosen choose(Configuration configuration, Disk disk, TextFileReader files)
+    public static EnabledSink choose(Configuration configuration, Disk disk, TextFileReader files)
             throws ConfigurationException {
         List<String> enabled = Stream.concat(SUPPORTED.stream(), UNSUPPORTED.stream())
                 .filter(name -> isEnabled(configuration, name))
@@ -89,7 +89,7 @@ public final class SinkSettings {
                             : "use sink.s3 to write to Backblaze"));
         }
         boolean isDated = configuration.flag(section + ".is_incremental", false);
-        return new Chosen(
+        return new EnabledSink(
                 switch (enabled.getFirst()) {
                     case "s3" -> bucket("s3", configuration, s3(configuration));
                     case "azure" -> bucket("azure", configuration, azure(configuration));
@@ -138,8 +138,8 @@ public final class SinkSettings {
                 credentials = files.read(LocalPath.of(credentials)).orElseThrow(() -> new IOException("no such file"));
             }
             return RemoteConf.newBuilder().setType("gcs").setGcsGoogleApplicationCredentials(credentials);
-        } catch (IOException unreadable) {
-            throw new ConfigurationException("cannot read " + key + ": " + unreadable.getMessage(), unreadable);
+        } catch (IOException e) {
+            throw new ConfigurationException("cannot read " + key + ": " + e.getMessage(), e);
         }
     }
 
@@ -151,8 +151,8 @@ public final class SinkSettings {
         try {
             RemoteStorage opened = RemoteStorages.open(storage.setName(section).build(), EndpointPolicy.ANY);
             return new BucketSink(name, opened, bucket, configuration.text(section + ".directory", ""));
-        } catch (IOException invalid) {
-            throw new ConfigurationException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (IOException e) {
+            throw new ConfigurationException(String.valueOf(e.getMessage()), e);
         }
     }
 

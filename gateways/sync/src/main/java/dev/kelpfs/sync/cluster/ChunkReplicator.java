@@ -59,7 +59,7 @@ final class ChunkReplicator implements AutoCloseable {
      * A file's chunks at the target. Those in {@code newChunks} were just uploaded and are not yet referenced by an
      * entry.
      */
-    record Copied(List<FileChunk> chunks, List<FileChunk> newChunks) {}
+    record CopyResult(List<FileChunk> chunks, List<FileChunk> newChunks) {}
 
     /**
      * Copies the chunks that the target lacks.
@@ -69,8 +69,8 @@ final class ChunkReplicator implements AutoCloseable {
      * @param present the file's chunks at the target
      * @throws IOException if a chunk cannot be fully read or stored; any copies already made are deleted
      */
-    Copied copy(String path, List<FileChunk> chunks, List<FileChunk> present) throws IOException {
-        if (chunks.isEmpty()) return new Copied(List.of(), List.of());
+    CopyResult copy(String path, List<FileChunk> chunks, List<FileChunk> present) throws IOException {
+        if (chunks.isEmpty()) return new CopyResult(List.of(), List.of());
         ChunkStore from = source.data().chunks(path);
         ChunkStore to = target.data().chunks(path);
         List<FileChunk> sourceChunks = new ChunkManifests(from).resolve(chunks, 0, Long.MAX_VALUE);
@@ -99,7 +99,7 @@ final class ChunkReplicator implements AutoCloseable {
             }
         }
         List<FileChunk> newChunks = await(copies, result, to);
-        return new Copied(List.of(result), newChunks);
+        return new CopyResult(List.of(result), newChunks);
     }
 
     private static List<FileChunk> await(Map<Integer, Future<FileChunk>> copies, FileChunk[] result, ChunkStore to)
@@ -110,9 +110,9 @@ final class ChunkReplicator implements AutoCloseable {
             try {
                 result[copy.getKey()] = copy.getValue().get();
                 done.add(result[copy.getKey()]);
-            } catch (ExecutionException failed) {
-                failure = failed.getCause() instanceof IOException io ? io : new IOException(failed.getCause());
-            } catch (InterruptedException interrupted) {
+            } catch (ExecutionException e) {
+                failure = e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
+            } catch (InterruptedException e) {
                 copies.values().forEach(each -> each.cancel(true));
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted while copying chunks");
@@ -143,7 +143,7 @@ final class ChunkReplicator implements AutoCloseable {
         slots.acquire();
         memory.acquire(kib);
         try {
-            rate.take(chunk.getSize());
+            rate.acquire(chunk.getSize());
             return copyNow(id, chunk, from, to);
         } finally {
             memory.release(kib);

@@ -88,23 +88,23 @@ public final class ClusterRepair implements AutoCloseable {
         GetFilerConfigurationResponse configB = b.filer().configuration();
         Scope scopeA = ClusterSync.scope(a, configA);
         Scope scopeB = ClusterSync.scope(b, configB);
-        Set<String> pathsOfA = new HashSet<>();
-        Set<String> pathsOfB = new HashSet<>();
+        Set<String> pathsA = new HashSet<>();
+        Set<String> pathsB = new HashSet<>();
         for (Item item : items) {
-            pathsOfA.add(item.path);
-            pathsOfB.add(scopeA.pathBelow(b.directory(), item.path));
+            pathsA.add(item.path);
+            pathsB.add(scopeA.pathBelow(b.directory(), item.path));
         }
         // In one-way mode, B's own changes are irrelevant, so its log is not read.
-        LocalChanges changesOfA =
-                new LocalChanges(a.filer(), scopeA.prefix(), configB.getSignature(), 0, pathsOfA::contains);
-        LocalChanges changesOfB = new LocalChanges(
+        LocalChanges changesA =
+                new LocalChanges(a.filer(), scopeA.prefix(), configB.getSignature(), 0, pathsA::contains);
+        LocalChanges changesB = new LocalChanges(
                 b.filer(),
                 scopeB.prefix(),
                 configA.getSignature(),
                 isBidirectional ? 0 : b.filer().latestChangeNanos(),
-                pathsOfB::contains);
-        changesOfA.refresh();
-        changesOfB.refresh();
+                pathsB::contains);
+        changesA.refresh();
+        changesB.refresh();
         long now = ClusterSync.nanos(clock.instant());
         Direction toB = new Direction(
                 a.name() + " -> " + b.name(),
@@ -120,9 +120,9 @@ public final class ClusterRepair implements AutoCloseable {
                 configB.getSignature(),
                 configA.getSignature(),
                 a.appliesDeletions());
-        Source fromA = source(toB, a, b, changesOfA, changesOfB, limits, now, ticker);
+        Source fromA = source(toB, a, b, changesA, changesB, limits, now, ticker);
         Optional<Source> fromB = isBidirectional
-                ? Optional.of(source(toA, b, a, changesOfB, changesOfA, limits, now, ticker))
+                ? Optional.of(source(toA, b, a, changesB, changesA, limits, now, ticker))
                 : Optional.empty();
         return new ClusterRepair(fromA, fromB, limits.changes(), now, failed);
     }
@@ -153,8 +153,8 @@ public final class ClusterRepair implements AutoCloseable {
         for (Future<?> file : files) {
             try {
                 file.get();
-            } catch (ExecutionException bug) {
-                throw new IllegalStateException(bug.getCause());
+            } catch (ExecutionException e) {
+                throw new IllegalStateException(e.getCause());
             }
         }
         // A deleted directory can only be removed after its contents.
@@ -166,37 +166,37 @@ public final class ClusterRepair implements AutoCloseable {
         try {
             if (fromB.isPresent()) repair(item, fromB.get());
             else if (item.a.isPresent()) fromA.target.apply(changed(nowNanos, item.path, item.a.get()));
-        } catch (NotYetException hasContents) {
+        } catch (NotYetException e) {
             // The directory is not empty yet and is retried after its contents. If that fails too, the next comparison
             // reports it.
-        } catch (IOException reason) {
-            failed.accept(item.path, reason);
+        } catch (IOException e) {
+            failed.accept(item.path, e);
         }
     }
 
     private void repair(Item item, Source fromB) throws IOException {
-        String pathOfB = fromA.scope.pathBelow(fromB.scope.directory(), item.path);
+        String pathB = fromA.scope.pathBelow(fromB.scope.directory(), item.path);
         if (item.a.isEmpty() && !fromA.changes.isDeleted(item.path)) {
-            fromB.target.apply(changed(nowNanos, pathOfB, item.b.orElseThrow()));
+            fromB.target.apply(changed(nowNanos, pathB, item.b.orElseThrow()));
             return;
         }
-        if (item.b.isEmpty() && !fromB.changes.isDeleted(pathOfB)) {
+        if (item.b.isEmpty() && !fromB.changes.isDeleted(pathB)) {
             fromA.target.apply(changed(nowNanos, item.path, item.a.orElseThrow()));
             return;
         }
-        Optional<Long> timeOfA = fromA.changes.latest(item.path);
-        Optional<Long> timeOfB = fromB.changes.latest(pathOfB);
-        if (timeOfA.isEmpty() && timeOfB.isEmpty()) {
+        Optional<Long> timeA = fromA.changes.latest(item.path);
+        Optional<Long> timeB = fromB.changes.latest(pathB);
+        if (timeA.isEmpty() && timeB.isEmpty()) {
             if (item.a.isPresent()) fromA.target.copy(new Located(item.path, item.a.get()));
-            if (item.b.isPresent()) fromB.target.copy(new Located(pathOfB, item.b.get()));
+            if (item.b.isPresent()) fromB.target.copy(new Located(pathB, item.b.get()));
             return;
         }
         // Apply only the later change. The target would also accept an earlier deletion, because the deletion is built
         // from the target's current entry.
-        long a = timeOfA.orElse(0L);
-        long b = timeOfB.orElse(0L);
+        long a = timeA.orElse(0L);
+        long b = timeB.orElse(0L);
         if (a >= b) fromA.target.apply(change(a, item.path, item.a, item.b));
-        if (b >= a) fromB.target.apply(change(b, pathOfB, item.b, item.a));
+        if (b >= a) fromB.target.apply(change(b, pathB, item.b, item.a));
     }
 
     private static Change change(

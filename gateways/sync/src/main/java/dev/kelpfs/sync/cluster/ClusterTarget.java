@@ -6,7 +6,7 @@ import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
-import dev.kelpfs.sync.cluster.ChunkReplicator.Copied;
+import dev.kelpfs.sync.cluster.ChunkReplicator.CopyResult;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.ChangeTarget;
@@ -95,7 +95,7 @@ final class ClusterTarget implements ChangeTarget {
             } else if (direction.appliesDeletions()) {
                 delete(change, change.before().orElseThrow());
             }
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while applying a change");
         }
@@ -118,7 +118,7 @@ final class ClusterTarget implements ChangeTarget {
                                 modifiedNanos(incoming.entry()), direction.sourceSignature(),
                                 modifiedNanos(existing.get()), direction.targetSignature());
             });
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while copying");
         }
@@ -185,8 +185,8 @@ final class ClusterTarget implements ChangeTarget {
                     .addAllSignatures(direction.signatures(change))
                     .build());
             return true;
-        } catch (FilerException rejected) {
-            if (isOutage(rejected)) throw rejected;
+        } catch (FilerException e) {
+            if (isOutage(e)) throw e;
             return false;
         }
     }
@@ -217,7 +217,7 @@ final class ClusterTarget implements ChangeTarget {
             List<FileChunk> present =
                     new ArrayList<>(existing.map(Entry::getChunksList).orElse(List.of()));
             present.addAll(unused);
-            Copied copied = replicator.copy(path, incoming.entry().getChunksList(), present);
+            CopyResult copied = replicator.copy(path, incoming.entry().getChunksList(), present);
             unused.addAll(copied.newChunks());
             Entry entry = incoming.entry().toBuilder()
                     .setName(EntryName.of(path).name())
@@ -227,11 +227,11 @@ final class ClusterTarget implements ChangeTarget {
             try {
                 target.create(request(change, path, entry, existing));
                 return;
-            } catch (FilerException rejected) {
-                if (CHANGED.contains(rejected.reason())) continue;
+            } catch (FilerException e) {
+                if (CHANGED.contains(e.reason())) continue;
                 // If the response was lost, the entry may have been created and use these chunks.
-                if (rejected.changedNothing()) replicator.discard(path, unused);
-                throw rejected;
+                if (e.changedNothing()) replicator.discard(path, unused);
+                throw e;
             }
         }
         replicator.discard(path, unused);
@@ -290,12 +290,12 @@ final class ClusterTarget implements ChangeTarget {
         // A retried delete carries only the path, not the old entry. The path may have been recreated before the retry
         // ran.
         boolean isRetry = deleted.entry().getName().isEmpty();
-        boolean isOfDirectory = deleted.entry().getIsDirectory() || isRetry;
+        boolean isDirectoryDelete = deleted.entry().getIsDirectory() || isRetry;
         if (existing.get().getIsDirectory()) {
             if (isRetry && source.find(deleted.path()).isPresent()) return;
             // If the directory is not empty, defer: its entries will either be deleted too, or be replicated to the
             // source, which recreates the directory there.
-            if (isOfDirectory && !deleteDirectory(change, deleted.path())) throw new NotYetException();
+            if (isDirectoryDelete && !deleteDirectory(change, deleted.path())) throw new NotYetException();
             return;
         }
         boolean isBaseVersion = EntryComparison.isCopy(deleted.entry(), existing.get());
@@ -321,8 +321,8 @@ final class ClusterTarget implements ChangeTarget {
         try {
             target.delete(request(change, direction.targetPath(sourcePath)).build());
             return true;
-        } catch (FilerException rejected) {
-            if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
+        } catch (FilerException e) {
+            if (e.reason() != Reason.NOT_EMPTY) throw e;
             return false;
         }
     }

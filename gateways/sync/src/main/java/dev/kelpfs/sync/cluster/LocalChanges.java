@@ -33,7 +33,7 @@ final class LocalChanges {
     private final FilerClient filer;
     private final String pathPrefix;
     private final int otherSignature;
-    private final Predicate<String> isWanted;
+    private final Predicate<String> isTracked;
 
     private final Object lock = new Object();
     private final Map<String, LastChange> lastByPath = new HashMap<>();
@@ -52,12 +52,12 @@ final class LocalChanges {
      * @param isTracked selects the paths to track
      */
     LocalChanges(
-            FilerClient filer, String pathPrefix, int otherSignature, long sinceNanos, Predicate<String> isWanted) {
+            FilerClient filer, String pathPrefix, int otherSignature, long sinceNanos, Predicate<String> isTracked) {
         this.filer = filer;
         this.pathPrefix = pathPrefix;
         this.otherSignature = otherSignature;
         this.readNanos = sinceNanos;
-        this.isWanted = isWanted;
+        this.isTracked = isTracked;
     }
 
     /** Catches up with the change log as of the time of this call. Concurrent calls share a single read. */
@@ -117,7 +117,7 @@ final class LocalChanges {
                     boolean isDeletion = change.after()
                             .filter(entry -> entry.path().equals(path))
                             .isEmpty();
-                    if (isWanted.test(path))
+                    if (isTracked.test(path))
                         lastByPath.merge(path, new LastChange(change.timeNanos(), isDeletion), LastChange::or);
                 }
             }

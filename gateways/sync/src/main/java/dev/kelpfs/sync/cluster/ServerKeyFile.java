@@ -71,8 +71,8 @@ final class ServerKeyFile {
                             .setContent(ByteString.copyFrom(text))
                             .setAttributes(attributes))
                     .build());
-        } catch (FilerException rejected) {
-            if (rejected.reason() != Reason.ALREADY_EXISTS) throw rejected;
+        } catch (FilerException e) {
+            if (e.reason() != Reason.ALREADY_EXISTS) throw e;
         }
     }
 
@@ -112,8 +112,8 @@ final class ServerKeyFile {
     private static String name(byte[] key) {
         try {
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key), 0, NAME_BYTES);
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every JVM must support SHA-256", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM must support SHA-256", e);
         }
     }
 }

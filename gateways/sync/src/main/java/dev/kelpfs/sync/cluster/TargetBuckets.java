@@ -94,9 +94,9 @@ final class TargetBuckets {
                     .setIsFromOtherCluster(true)
                     .addAllSignatures(direction.signatures(change))
                     .build());
-        } catch (FilerException rejected) {
+        } catch (FilerException e) {
             // Another change may have created the bucket concurrently.
-            if (rejected.reason() != Reason.ALREADY_EXISTS) throw rejected;
+            if (e.reason() != Reason.ALREADY_EXISTS) throw e;
         }
     }
 

@@ -136,7 +136,7 @@ final class ChangeApplier {
         for (Item item : due) {
             try {
                 submit(current(item.getPath(), item.getTsNs()), Kind.RETRY, 0);
-            } catch (IOException unreachable) {
+            } catch (IOException e) {
                 return;
             }
         }
@@ -164,7 +164,7 @@ final class ChangeApplier {
                     if (last == Outcome.REJECTED) backOff(attempts);
                 }
                 finish(step);
-            } catch (InterruptedException closing) {
+            } catch (InterruptedException e) {
                 // The step remains unfinished, so the stored offset stays before it.
                 Thread.currentThread().interrupt();
             }
@@ -267,11 +267,11 @@ final class ChangeApplier {
         }
         if (Thread.interrupted()) throw new InterruptedException();
         boolean isOutage = failure instanceof IOException io && target.isOutage(io);
-        boolean isSetAside =
+        boolean shouldDefer =
                 attempts.failed(isOutage, applied()) || step.kind == Kind.RETRY || failure instanceof NotYetException;
-        if (isSetAside && recordFailure(step, failure)) return Outcome.DONE;
+        if (shouldDefer && recordFailure(step, failure)) return Outcome.DONE;
         if (isOutage) waitReason.waitsFor("target", failure);
-        return isSetAside || attempts.isTargetDown() ? Outcome.UNAVAILABLE : Outcome.REJECTED;
+        return shouldDefer || attempts.isTargetDown() ? Outcome.UNAVAILABLE : Outcome.REJECTED;
     }
 
     private long applied() {

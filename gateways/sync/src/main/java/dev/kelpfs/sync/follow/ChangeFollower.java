@@ -169,7 +169,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
             long start = offsetNanos == 0 ? runInitialCopy() : offsetNanos;
             isFirstCopy = false;
             follow(start);
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -274,7 +274,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
                 if (tick % TICKS_PER_SAVE == 0) save();
                 if (tick % TICKS_PER_REPORT == 0) LOG.info("{}", status());
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -293,8 +293,8 @@ public final class ChangeFollower implements Follower, AutoCloseable {
             savedOffset = progress.offsetNanos();
             target.passed(progress.earliestNanos());
             return true;
-        } catch (IOException unreachable) {
-            LOG.warn("{}: failed to store the offset, will retry: {}", options.name(), unreachable.getMessage());
+        } catch (IOException e) {
+            LOG.warn("{}: failed to store the offset, will retry: {}", options.name(), e.getMessage());
             return false;
         }
     }
@@ -309,7 +309,7 @@ public final class ChangeFollower implements Follower, AutoCloseable {
         try {
             if (!threads.awaitTermination(10, TimeUnit.SECONDS))
                 LOG.warn("{}: some changes are still being applied", options.name());
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         save();

@@ -91,7 +91,7 @@ public record DesiredState(boolean isPaused, Instant retried, Map<String, Instan
                     root.path("paused").asBoolean(false),
                     Instant.ofEpochSecond(root.path("retried").asLong(0)),
                     skipped);
-        } catch (JacksonException malformed) {
+        } catch (JacksonException e) {
             return DEFAULT;
         }
     }

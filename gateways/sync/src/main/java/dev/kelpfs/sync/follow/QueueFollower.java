@@ -90,8 +90,8 @@ public final class QueueFollower implements Follower, AutoCloseable {
                     List<Change> changes = queue.next();
                     waitReason.recovered("source");
                     for (Change change : changes) {
-                        Optional<Change> wanted = scope.restrict(change).filter(target::wants);
-                        if (wanted.isPresent()) applier.take(wanted.get(), BYTES_PER_CHANGE);
+                        Optional<Change> relevant = scope.restrict(change).filter(target::wants);
+                        if (relevant.isPresent()) applier.take(relevant.get(), BYTES_PER_CHANGE);
                     }
                     applier.awaitAll();
                     save();
@@ -102,7 +102,7 @@ public final class QueueFollower implements Follower, AutoCloseable {
                     ticker.sleep(RETRY_DELAY);
                 }
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -113,7 +113,7 @@ public final class QueueFollower implements Follower, AutoCloseable {
                 ticker.sleep(RETRY_DELAY);
                 applier.retryDue();
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -168,7 +168,7 @@ public final class QueueFollower implements Follower, AutoCloseable {
             if (!threads.awaitTermination(10, TimeUnit.SECONDS))
                 LOG.warn("some changes from {} are still being applied", queue.name());
             save();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException failure) {
             LOG.warn("failed to store the failed paths: {}", failure.getMessage());

@@ -42,7 +42,7 @@ public record Scope(String directory, List<String> excluded, String buckets) {
         Optional<Located> before = change.before().filter(entry -> contains(entry.path()));
         Optional<Located> after = change.after().filter(entry -> contains(entry.path()));
         if (before.isEmpty() && after.isEmpty()) return Optional.empty();
-        Optional<String> leftTo =
+        Optional<String> movedTo =
                 after.isPresent() ? Optional.empty() : change.after().map(Located::path);
         return Optional.of(new Change(
                 change.timeNanos(),
@@ -51,7 +51,7 @@ public record Scope(String directory, List<String> excluded, String buckets) {
                 change.signatures(),
                 change.isFromOtherCluster(),
                 change.deletesData(),
-                leftTo));
+                movedTo));
     }
 
     boolean contains(String path) {

@@ -75,8 +75,8 @@ public final class ExistingEntries {
         ExistingEntries entries = new ExistingEntries(queues);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             ScopeWalk.visit(filer, scope, (entry, bytes) -> entries.submit(entry, threads));
-        } catch (IOException failed) {
-            if (entries.result().outage.filter(failed::equals).isEmpty()) throw failed;
+        } catch (IOException e) {
+            if (entries.result().outage.filter(e::equals).isEmpty()) throw e;
         }
         return entries.result();
     }
@@ -104,8 +104,8 @@ public final class ExistingEntries {
                 if (queue.wants(created)) queue.send(created);
             }
             count(entry);
-        } catch (RejectedException rejection) {
-            rejected(entry.path() + " (" + rejection.getMessage() + ")");
+        } catch (RejectedException e) {
+            rejected(entry.path() + " (" + e.getMessage() + ")");
         } catch (IOException failure) {
             recordOutage(failure);
         }

@@ -110,8 +110,8 @@ public final class NotificationSettings {
             throws ConfigurationException {
         try {
             return DriverLibraries.find(kind, provider -> provider.section().equals(section), "[" + section + "]");
-        } catch (IOException missing) {
-            throw new ConfigurationException(String.valueOf(missing.getMessage()), missing);
+        } catch (IOException e) {
+            throw new ConfigurationException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -125,8 +125,8 @@ public final class NotificationSettings {
     private static WebhookQueue.Options options(Configuration configuration) throws ConfigurationException {
         return new WebhookQueue.Options(
                 boundedInt(configuration, WEBHOOK + ".workers", 5, 100),
-                types(configuration.texts(WEBHOOK + ".event_types")),
-                configuration.texts(WEBHOOK + ".path_prefixes"));
+                types(configuration.stringList(WEBHOOK + ".event_types")),
+                configuration.stringList(WEBHOOK + ".path_prefixes"));
     }
 
     private static URI endpoint(String text) throws ConfigurationException {
@@ -134,12 +134,10 @@ public final class NotificationSettings {
             URI endpoint = new URI(text);
             boolean isHttp = "http".equals(endpoint.getScheme()) || "https".equals(endpoint.getScheme());
             if (isHttp && endpoint.getHost() != null) return endpoint;
-        } catch (URISyntaxException malformed) {
+        } catch (URISyntaxException e) {
             // Do not echo the URL: many services embed a secret in the path.
             throw new ConfigurationException(
-                    WEBHOOK + ".endpoint is not a valid URL: " + malformed.getReason() + " at position "
-                            + malformed.getIndex(),
-                    malformed);
+                    WEBHOOK + ".endpoint is not a valid URL: " + e.getReason() + " at position " + e.getIndex(), e);
         }
         throw new ConfigurationException(
                 WEBHOOK + ".endpoint must be a URL with a scheme and host, such as https://example.com/hook");
@@ -164,11 +162,11 @@ public final class NotificationSettings {
         for (String name : names) {
             try {
                 types.add(Notification.Type.valueOf(name.strip().toUpperCase(Locale.ROOT)));
-            } catch (IllegalArgumentException unknown) {
+            } catch (IllegalArgumentException e) {
                 throw new ConfigurationException(
                         WEBHOOK + ".event_types must contain only create, update, delete or rename, got \"" + name
                                 + "\"",
-                        unknown);
+                        e);
             }
         }
         return types;

@@ -73,13 +73,13 @@ final class Webhook implements MessageQueue {
         CompletableFuture<HttpResponse<Void>> response = http.sendAsync(request, BodyHandlers.discarding());
         try {
             return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS).statusCode();
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while sending a change");
-        } catch (TimeoutException timedOut) {
-            throw new IOException(receiver + " did not respond within " + timeout.toSeconds() + " s", timedOut);
-        } catch (ExecutionException failed) {
-            Throwable cause = failed.getCause() == null ? failed : failed.getCause();
+        } catch (TimeoutException e) {
+            throw new IOException(receiver + " did not respond within " + timeout.toSeconds() + " s", e);
+        } catch (ExecutionException e) {
+            Throwable cause = e.getCause() == null ? e : e.getCause();
             String reason = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
             throw new IOException(receiver + " did not respond: " + reason, cause);
         } finally {

@@ -38,7 +38,7 @@ public final class BucketGateway implements AutoCloseable {
     public record Options(
             String storage,
             boolean hasRandomSuffix,
-            Predicate<String> isWanted,
+            Predicate<String> nameFilter,
             long bytesPerSecond,
             Optional<Instant> from) {}
 

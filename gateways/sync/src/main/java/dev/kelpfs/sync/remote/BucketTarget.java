@@ -85,7 +85,7 @@ final class BucketTarget implements ChangeTarget {
 
     private synchronized void applyToBucket(Change change) throws IOException {
         if (change.before().isPresent()
-                && hasLostBucket(change, change.before().get().path())) {
+                && isStaleMount(change, change.before().get().path())) {
             String path = change.before().get().path();
             RemoteStorageLocation location = mounts.now().all().get(path);
             if (location != null
@@ -109,7 +109,7 @@ final class BucketTarget implements ChangeTarget {
      * Returns whether the path is mounted for a bucket that this change deleted or renamed. A new bucket with the same
      * name may exist by now, and if the change is replayed after a restart, the mount may belong to that new bucket.
      */
-    private boolean hasLostBucket(Change change, String path) throws IOException {
+    private boolean isStaleMount(Change change, String path) throws IOException {
         boolean isRemoved = change.after().isEmpty() || change.isRename();
         if (!isRemoved || !mounts.isMounted(path)) return false;
         Optional<Origin> mounted = mounts.origin(path);
@@ -130,7 +130,7 @@ final class BucketTarget implements ChangeTarget {
                 && filer.find(directory.path())
                         .filter(now -> created(now) == created(directory.entry()))
                         .isPresent();
-        if (!isOurs || !options.isWanted().test(name)) return;
+        if (!isOurs || !options.nameFilter().test(name)) return;
         boolean isMounted = mounts.isMounted(directory.path());
         if (!isMounted) mountNew(directory, name, origin(change));
         // If the storage was initially unavailable, files may have been written in the meantime and their change events

@@ -65,7 +65,7 @@ public final class BucketUpdate implements AutoCloseable {
      * @throws IOException on failure, including if the directory is not mounted
      */
     public static BucketUpdate of(
-            FilerClient filer, String directory, boolean replaces, Predicate<Entry> isWanted, Ticker ticker)
+            FilerClient filer, String directory, boolean replaces, Predicate<Entry> filter, Ticker ticker)
             throws IOException, InterruptedException {
         String configured = filer.configuration().getDirBuckets();
         String buckets = configured.isEmpty() ? "/buckets" : configured;
@@ -82,11 +82,11 @@ public final class BucketUpdate implements AutoCloseable {
             ScopeWalk.visit(
                     filer,
                     new Scope(directory, List.of(), buckets),
-                    (entry, bytes) -> update.compare(entry, replaces, isWanted));
+                    (entry, bytes) -> update.compare(entry, replaces, filter));
             return update;
-        } catch (IOException | InterruptedException | RuntimeException failed) {
+        } catch (IOException | InterruptedException | RuntimeException e) {
             mounts.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -104,30 +104,29 @@ public final class BucketUpdate implements AutoCloseable {
     private static boolean isPath(String path) {
         try {
             return EntryPath.parse(path).toString().equals(path);
-        } catch (EntryPathException other) {
+        } catch (EntryPathException e) {
             return false;
         }
     }
 
-    private void compare(Located found, boolean replaces, Predicate<Entry> isWanted) throws IOException {
+    private void compare(Located found, boolean replaces, Predicate<Entry> filter) throws IOException {
         boolean isDirectory = found.entry().getIsDirectory();
         Optional<String> object = versions.objectOf(found.path(), isDirectory);
         if (object.isEmpty()) {
             present.add(found.path());
-            if (!isDirectory) compare(found.path(), found.entry(), replaces, isWanted);
+            if (!isDirectory) compare(found.path(), found.entry(), replaces, filter);
         } else if (VersionedObjects.isFolder(found.path(), object.get())) {
             Optional<Entry> latest = versions.latest(object.get());
             if (latest.isEmpty()) return;
             present.add(object.get());
             String name = object.get().substring(object.get().lastIndexOf('/') + 1);
-            compare(object.get(), latest.get().toBuilder().setName(name).build(), replaces, isWanted);
+            compare(object.get(), latest.get().toBuilder().setName(name).build(), replaces, filter);
         }
     }
 
-    private void compare(String path, Entry file, boolean replaces, Predicate<Entry> isWanted) {
+    private void compare(String path, Entry file, boolean replaces, Predicate<Entry> filter) {
         boolean existsRemotely = objects.containsKey(path);
-        if ((!existsRemotely || (replaces && !EntryContent.isRemoteOnly(file))) && isWanted.test(file))
-            uploads.add(path);
+        if ((!existsRemotely || (replaces && !EntryContent.isRemoteOnly(file))) && filter.test(file)) uploads.add(path);
     }
 
     /** Returns the paths of the files to upload. */
@@ -139,20 +138,20 @@ public final class BucketUpdate implements AutoCloseable {
      * Returns the paths of remote objects that have no corresponding file. Scans the filer's entire namespace, because
      * an object may hold the only copy of the content of a file that was moved or linked elsewhere.
      */
-    public List<String> surplus() throws IOException, InterruptedException {
-        Set<String> unneeded = new TreeSet<>(objects.keySet());
-        unneeded.removeAll(present);
-        if (unneeded.isEmpty()) return List.of();
+    public List<String> orphanedObjects() throws IOException, InterruptedException {
+        Set<String> orphans = new TreeSet<>(objects.keySet());
+        orphans.removeAll(present);
+        if (orphans.isEmpty()) return List.of();
         String known = location.attribute();
         ScopeWalk.visit(filer, new Scope("/", List.of(), buckets), (found, bytes) -> {
             String object = found.entry()
                     .getExtendedOrDefault(RemoteMounts.OBJECT_ATTRIBUTE, ByteString.EMPTY)
                     .toStringUtf8();
             if (EntryContent.isRemoteOnly(found.entry()) && object.startsWith(known)) {
-                unneeded.remove(directory + "/" + object.substring(known.length()));
+                orphans.remove(directory + "/" + object.substring(known.length()));
             }
         });
-        return List.copyOf(unneeded);
+        return List.copyOf(orphans);
     }
 
     /** Uploads a file's current content, overwriting whatever the bucket has under its key. */

@@ -76,11 +76,11 @@ final class LatestVersions {
         // handled too: the deleted version may still be in remote storage.
         boolean affectsLatest = object.isPresent()
                 && (isDeleted || VersionedObjects.isFolder(path, object.get()) || path.equals(object.get()));
-        if (affectsLatest) bringUpToDate(object.get(), deletes);
+        if (affectsLatest) syncLatest(object.get(), deletes);
         return object.isPresent();
     }
 
-    private void bringUpToDate(String object, boolean deletes) throws IOException {
+    private void syncLatest(String object, boolean deletes) throws IOException {
         Optional<Location> target = mounts.now().locate(object);
         if (target.isEmpty()) return;
         Location location = target.get();

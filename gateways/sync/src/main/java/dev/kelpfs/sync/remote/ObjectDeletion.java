@@ -26,12 +26,12 @@ final class ObjectDeletion {
 
     private final FilerClient filer;
     private final Mounts mounts;
-    private final RemoteEntryUpdater notes;
+    private final RemoteEntryUpdater entryUpdater;
 
-    ObjectDeletion(FilerClient filer, Mounts mounts, RemoteEntryUpdater notes) {
+    ObjectDeletion(FilerClient filer, Mounts mounts, RemoteEntryUpdater entryUpdater) {
         this.filer = filer;
         this.mounts = mounts;
-        this.notes = notes;
+        this.entryUpdater = entryUpdater;
     }
 
     /**
@@ -102,7 +102,7 @@ final class ObjectDeletion {
                 .getRemoteETag()
                 .equals(file.getRemoteEntry().getRemoteETag());
         if (isReplaced && !needs(moved, object)) return true;
-        return switch (notes.detach(path, filer.withContent(path, moved))) {
+        return switch (entryUpdater.detach(path, filer.withContent(path, moved))) {
             case STORED -> true;
             case DELETED -> false;
             case CHANGED -> throw new IOException(path + " was modified while its content was being fetched");

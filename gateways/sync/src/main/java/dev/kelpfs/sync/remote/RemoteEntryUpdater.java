@@ -113,15 +113,15 @@ record RemoteEntryUpdater(FilerClient filer) {
     /**
      * Updates the entry if its content is unchanged.
      *
-     * @param isOurs whether to exclude this change from write-back
+     * @param skipsWriteBack whether to exclude this change from write-back
      */
-    private Outcome update(String path, Entry before, Entry after, boolean isOurs) throws IOException {
+    private Outcome update(String path, Entry before, Entry after, boolean skipsWriteBack) throws IOException {
         int slash = path.lastIndexOf('/');
         UpdateEntryRequest.Builder request = UpdateEntryRequest.newBuilder()
                 .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
                 .setEntry(after)
                 .setCondition(sameContent(before));
-        if (isOurs) request.addSignatures(RemoteMounts.SIGNATURE);
+        if (skipsWriteBack) request.addSignatures(RemoteMounts.SIGNATURE);
         try {
             filer.update(request.build());
             return Outcome.STORED;

@@ -48,7 +48,7 @@ class ChangeApplierTest {
             slowStarted.countDown();
             try {
                 slowReleased.await();
-            } catch (InterruptedException stopping) {
+            } catch (InterruptedException e) {
                 throw new InterruptedIOException();
             }
         }

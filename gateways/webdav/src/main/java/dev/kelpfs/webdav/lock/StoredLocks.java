@@ -44,8 +44,8 @@ public record StoredLocks(FileTree files, InstantSource clock) {
             try {
                 Lock lock = Lock.decode(token, stored.toByteArray());
                 if (lock.expiry() > now) locks.add(lock);
-            } catch (IllegalArgumentException corrupt) {
-                LOG.error("ignoring corrupt lock in {}: {}", FILE, corrupt.getMessage());
+            } catch (IllegalArgumentException e) {
+                LOG.error("ignoring corrupt lock in {}: {}", FILE, e.getMessage());
             }
         }));
         return new Locks(locks, now);

@@ -102,7 +102,7 @@ public final class LiveProperties {
         if (!name.equals(SYNC_TIME)) return Optional.empty();
         try {
             return Optional.of(Instant.ofEpochSecond(Long.parseLong(text.strip())));
-        } catch (NumberFormatException | DateTimeException invalid) {
+        } catch (NumberFormatException | DateTimeException e) {
             return Optional.empty();
         }
     }

@@ -36,10 +36,10 @@ public record DavElement(Element element) {
             parser.setErrorHandler(null);
             return new DavElement(
                     parser.parse(new ByteArrayInputStream(document)).getDocumentElement());
-        } catch (SAXException malformed) {
-            throw new HttpException(400, "invalid XML in request body: " + malformed.getMessage());
-        } catch (IOException | ParserConfigurationException impossible) {
-            throw new IllegalStateException("unexpected JDK parser failure on in-memory XML", impossible);
+        } catch (SAXException e) {
+            throw new HttpException(400, "invalid XML in request body: " + e.getMessage());
+        } catch (IOException | ParserConfigurationException e) {
+            throw new IllegalStateException("unexpected JDK parser failure on in-memory XML", e);
         }
     }
 

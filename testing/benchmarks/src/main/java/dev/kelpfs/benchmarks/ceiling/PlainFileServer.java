@@ -33,7 +33,7 @@ import java.nio.channels.FileChannel;
  * A Netty server that serves one file, either with {@code sendfile} or by chunked copying. Runs in a separate process.
  */
 public final class PlainFileServer {
-    private static final int PIECE_BYTES = 256 << 10;
+    private static final int CHUNK_BYTES = 256 << 10;
 
     private PlainFileServer() {}
 
@@ -85,7 +85,7 @@ public final class PlainFileServer {
             context.write(head);
             context.write(
                     copies
-                            ? new ChunkedNioFile(FileChannel.open(file.toPath()), PIECE_BYTES)
+                            ? new ChunkedNioFile(FileChannel.open(file.toPath()), CHUNK_BYTES)
                             : new DefaultFileRegion(file, 0, file.length()));
             context.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);
         }

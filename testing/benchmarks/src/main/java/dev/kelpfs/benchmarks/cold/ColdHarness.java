@@ -73,8 +73,8 @@ public final class ColdHarness {
         ColdHarness harness;
         try {
             harness = new ColdHarness(RoundsOptions.parse("cold", args).rounds());
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -150,7 +150,7 @@ public final class ColdHarness {
                 new MarkdownTable("GET 4 KiB, uncached", "median", "vs. inline", "minimum", "p50 ms", "p99 ms", "");
         double inline = perSecond(ColdServer.Reads.INLINE);
         results.forEach((reads, all) -> {
-            boolean isDefault = reads == ColdServer.Reads.AS_IT_IS;
+            boolean isDefault = reads == ColdServer.Reads.DEFAULT;
             double ratio = perSecond(reads) / inline;
             long failed = all.stream().mapToLong(LoadResult::failures).sum();
             table.row(

@@ -30,7 +30,7 @@ public final class ColdServer {
     /** Read strategy. */
     enum Reads {
         /** The regular server: event loops serve cached data, and other threads block on disk I/O. */
-        AS_IT_IS,
+        DEFAULT,
         /** The event loops block on disk I/O. */
         INLINE
     }

@@ -204,7 +204,7 @@ final class Cluster implements AutoCloseable {
         String tree;
         try {
             tree = client.text(master + "/dir/status");
-        } catch (IOException notYet) {
+        } catch (IOException e) {
             return false;
         }
         if (tree.contains("presumed")) return false;

@@ -68,8 +68,8 @@ final class Curl {
             String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             process.waitFor();
             return output;
-        } catch (IOException noCurl) {
-            throw new UncheckedIOException("this benchmark requires curl (apt-get install curl)", noCurl);
+        } catch (IOException e) {
+            throw new UncheckedIOException("this benchmark requires curl (apt-get install curl)", e);
         }
     }
 }

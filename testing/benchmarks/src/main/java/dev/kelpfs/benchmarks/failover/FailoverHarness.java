@@ -15,7 +15,7 @@ public final class FailoverHarness {
     private static final long START_MILLIS = 6_000;
     private static final long CONVERGENCE_MILLIS = 10_000;
     /** Maximum number of rounds for scenarios that take long to recover from. */
-    private static final int FEW_ROUNDS = 3;
+    private static final int SLOW_SCENARIO_ROUNDS = 3;
 
     private final FailoverOptions options;
     private final Ticker ticker;
@@ -40,15 +40,15 @@ public final class FailoverHarness {
         FailoverOptions options;
         try {
             options = FailoverOptions.parse(args);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
         try (TextClient client = new TextClient()) {
             System.exit(new FailoverHarness(options, Ticker.system(), client).run() ? 0 : 1);
-        } catch (Throwable failed) {
-            failed.printStackTrace();
+        } catch (Throwable e) {
+            e.printStackTrace();
             // Exit explicitly, because the simulated servers' threads would keep the process alive.
             System.exit(1);
         }
@@ -88,22 +88,22 @@ public final class FailoverHarness {
         if (options.rounds() == 0) return;
         try (TestDirectory directory = TestDirectory.create("bench-failover");
                 Cluster cluster = new Cluster(deployment, options.weed(), directory, client, 0);
-                LeaderFailovers deaths = LeaderFailovers.of(cluster, directory, client, ticker)) {
-            for (MasterFailure death : MasterFailure.values()) {
+                LeaderFailovers failovers = LeaderFailovers.of(cluster, directory, client, ticker)) {
+            for (MasterFailure failure : MasterFailure.values()) {
                 machineSpeed.measure();
-                LeaderFailovers.Results results = deaths.measure(death, options.rounds(), deployment.label);
-                String label = deployment.label + ", leader " + death.label;
+                LeaderFailovers.Results results = failovers.measure(failure, options.rounds(), deployment.label);
+                String label = deployment.label + ", leader " + failure.label;
                 row(
                         label + ", time to next write (curl)",
                         results.curlMillis(),
-                        death.medianMillis,
-                        death.maxMillis,
+                        failure.medianMillis,
+                        failure.maxMillis,
                         0);
                 row(
                         label + ", time to next write (Kelp client)",
                         results.clientMillis(),
-                        death.medianMillis,
-                        death.maxMillis,
+                        failure.medianMillis,
+                        failure.maxMillis,
                         0);
                 table.row(
                         label + ", lookups on a surviving master",
@@ -125,7 +125,7 @@ public final class FailoverHarness {
             String label = cluster.describe() + ", ";
             if (options.measures("leader"))
                 outages(label + "leader killed", 500, 1_000, options.rounds(), cluster::killLeader);
-            int few = Math.min(options.rounds(), FEW_ROUNDS);
+            int few = Math.min(options.rounds(), SLOW_SCENARIO_ROUNDS);
             if (options.measures("rack"))
                 outages(label + "rack of " + cluster.rack() + " killed", 1_000, 2_000, few, cluster::killRack);
             if (options.measures("reconnect")) {

@@ -104,8 +104,8 @@ record FailoverOptions(
     private static int number(String argument, String text) {
         try {
             return Integer.parseInt(text);
-        } catch (NumberFormatException noNumber) {
-            throw new IllegalArgumentException("invalid number in \"" + argument + "\"\n" + USAGE, noNumber);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("invalid number in \"" + argument + "\"\n" + USAGE, e);
         }
     }
 

@@ -79,9 +79,9 @@ final class LargeCluster implements AutoCloseable {
         try {
             masters.startMasters();
             cluster = new LargeCluster(masters, http, ticker, servers, volumes);
-        } catch (Throwable failed) {
+        } catch (Throwable e) {
             masters.close();
-            throw failed;
+            throw e;
         }
         try {
             long startNanos = ticker.nanos();
@@ -89,9 +89,9 @@ final class LargeCluster implements AutoCloseable {
             System.out.printf(
                     "%s registered after %.1f s%n",
                     cluster.describe(), ticker.since(startNanos).toMillis() / 1000.0);
-        } catch (Throwable failed) {
+        } catch (Throwable e) {
             cluster.close();
-            throw failed;
+            throw e;
         }
         return cluster;
     }
@@ -130,9 +130,9 @@ final class LargeCluster implements AutoCloseable {
         try {
             return http.text(cluster.master(master) + "/dir/lookup?volumeId=" + volume)
                     .contains("\"url\"");
-        } catch (IOException notYet) {
+        } catch (IOException e) {
             return false;
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -223,7 +223,7 @@ final class LargeCluster implements AutoCloseable {
         try {
             client.put(NewFile.of(CONTENT), Placement.DEFAULT);
             return true;
-        } catch (KelpException notYet) {
+        } catch (KelpException e) {
             return false;
         }
     }

@@ -108,7 +108,7 @@ final class LeaderFailovers implements AutoCloseable {
         try {
             client.put(NewFile.of(CONTENT), Placement.DEFAULT);
             return true;
-        } catch (KelpException notYet) {
+        } catch (KelpException e) {
             return false;
         }
     }

@@ -43,7 +43,7 @@ final class Lookups {
                 if (!found()) failed++;
                 Thread.sleep(INTERVAL.toMillis());
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -136,7 +136,7 @@ final class SimulatedRack implements AutoCloseable {
     }
 
     private static NodeSnapshot snapshot(NodeIdentity node, int firstVolume, int volumes) {
-        Heartbeat head = Heartbeat.newBuilder()
+        Heartbeat heartbeat = Heartbeat.newBuilder()
                 .setIp(node.host())
                 .setPort(node.port())
                 .setGrpcPort(node.grpcPort())
@@ -158,7 +158,7 @@ final class SimulatedRack implements AutoCloseable {
                         .build())
                 .map(volume -> new ReportedVolume(volume, ReportHash.of(volume)))
                 .toList();
-        return new NodeSnapshot(head, reported, List.of());
+        return new NodeSnapshot(heartbeat, reported, List.of());
     }
 
     private static void store(HttpExchange exchange) throws IOException {

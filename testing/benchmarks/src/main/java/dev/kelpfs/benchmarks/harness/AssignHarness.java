@@ -22,8 +22,8 @@ public final class AssignHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("assign", args);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }

@@ -42,8 +42,8 @@ public final class ConsoleHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("console", args);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }

@@ -37,8 +37,8 @@ public final class FilerHarness {
         FilerHarness harness;
         try {
             harness = new FilerHarness(FilerOptions.parse(args));
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }

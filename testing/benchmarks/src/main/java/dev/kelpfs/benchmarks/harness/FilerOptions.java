@@ -46,9 +46,9 @@ record FilerOptions(HarnessOptions common, Set<String> parts, int names, int ren
             }
             return new FilerOptions(
                     HarnessOptions.parse(common.toArray(String[]::new)), parts, names, renamed, mebibytes);
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    String.valueOf(invalid.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, invalid);
+                    String.valueOf(e.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, e);
         }
     }
 

@@ -126,7 +126,7 @@ final class FilerPairs {
                 TestDirectory one = TestDirectory.create("here");
                 TestDirectory two = TestDirectory.create("there");
                 Side candidate = new Side(http, options.weed(), one);
-                Side baseline = new Side(http, options.against().orElseThrow(), two)) {
+                Side baseline = new Side(http, options.baseline().orElseThrow(), two)) {
             for (int i = 1 - WARM_UPS; i <= options.rounds(); i++) {
                 int round = Math.max(0, i);
                 Duration time = round == 0 ? WARM_UP : Duration.ofSeconds(options.seconds());

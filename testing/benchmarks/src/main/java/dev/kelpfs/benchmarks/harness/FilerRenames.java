@@ -81,8 +81,8 @@ final class FilerRenames {
                 }));
             }
             for (Future<?> part : parts) part.get();
-        } catch (ExecutionException failed) {
-            throw new IOException("failed to create the files to rename", failed.getCause());
+        } catch (ExecutionException e) {
+            throw new IOException("failed to create the files to rename", e.getCause());
         }
     }
 

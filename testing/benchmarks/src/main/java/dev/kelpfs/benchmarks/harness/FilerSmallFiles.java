@@ -125,8 +125,8 @@ final class FilerSmallFiles {
                 }));
             }
             for (Future<?> each : stored) each.get();
-        } catch (ExecutionException failed) {
-            throw new IOException("failed to store the files to read", failed.getCause());
+        } catch (ExecutionException e) {
+            throw new IOException("failed to store the files to read", e.getCause());
         }
     }
 

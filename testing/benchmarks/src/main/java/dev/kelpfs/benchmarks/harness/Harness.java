@@ -45,8 +45,8 @@ public final class Harness {
         Report report;
         try {
             report = new Harness(HarnessOptions.parse(args), Ticker.system(), seed).measure();
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -96,7 +96,7 @@ public final class Harness {
 
     /** Returns wrk if it is installed and selected, otherwise the built-in load generator. */
     static LoadGenerator generator(HarnessOptions options, Ticker ticker, Path directory) throws InterruptedException {
-        if (options.ownLoad()) return new BuiltInLoad(ticker);
+        if (options.useBuiltInLoad()) return new BuiltInLoad(ticker);
         return WrkLoad.find(directory).<LoadGenerator>map(wrk -> wrk).orElseGet(() -> new BuiltInLoad(ticker));
     }
 

@@ -18,7 +18,13 @@ import java.util.Set;
  * @param baseline the baseline launcher, for {@link PairsHarness}
  */
 record HarnessOptions(
-        Path weed, int rounds, int seconds, int connections, boolean ownLoad, Path directory, Optional<Path> against) {
+        Path weed,
+        int rounds,
+        int seconds,
+        int connections,
+        boolean useBuiltInLoad,
+        Path directory,
+        Optional<Path> baseline) {
     static final String USAGE = "usage: bench [-rounds=5] [-seconds=4] [-connections=64] [-load=wrk|own]"
             + " [-dir=<parent of data directories>]";
 
@@ -68,8 +74,8 @@ record HarnessOptions(
         if (text == null) return defaultValue;
         try {
             return Integer.parseInt(text);
-        } catch (NumberFormatException noNumber) {
-            throw new IllegalArgumentException("-" + name + " must be a number, got \"" + text + "\"", noNumber);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("-" + name + " must be a number, got \"" + text + "\"", e);
         }
     }
 }

@@ -33,9 +33,9 @@ final class IdleClients implements AutoCloseable {
                 read(channel, bodyBytes);
             }
             return clients;
-        } catch (IOException failed) {
+        } catch (IOException e) {
             clients.close();
-            throw failed;
+            throw e;
         }
     }
 

@@ -36,7 +36,7 @@ public final class LargeHarness {
 
     private final Ticker ticker = Ticker.system();
     private final RoundsOptions options;
-    private final List<Double> ours = new ArrayList<>();
+    private final List<Double> download = new ArrayList<>();
     private final List<Double> sendfile = new ArrayList<>();
     private final List<Double> copying = new ArrayList<>();
     private final List<Double> upload = new ArrayList<>();
@@ -59,8 +59,8 @@ public final class LargeHarness {
         LargeHarness harness;
         try {
             harness = new LargeHarness(RoundsOptions.parse("large", args));
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -109,7 +109,7 @@ public final class LargeHarness {
                         time(isMeasured, upload, () -> kelp.put("/" + id, body));
                         Path target = directory.resolve("copy");
                         time(isMeasured, copy, () -> copy(file, target));
-                        time(isMeasured, ours, () -> expect(kelp.get("/" + id)));
+                        time(isMeasured, download, () -> expect(kelp.get("/" + id)));
                         time(isMeasured, sendfile, () -> expect(sent.get("/")));
                         time(isMeasured, copying, () -> expect(copied.get("/")));
                     }
@@ -152,27 +152,33 @@ public final class LargeHarness {
 
     private String render() {
         MarkdownTable table = new MarkdownTable("64 MiB", "median", "min", "max", "vs. baseline", "target", "");
-        double share = median(copying) / median(ours);
-        double ofSendfile = median(sendfile) / median(ours);
-        double times = median(upload) / median(copy);
+        double share = median(copying) / median(download);
+        double sendfileRatio = median(sendfile) / median(download);
+        double uploadRatio = median(upload) / median(copy);
         rate(table, "GET, Netty with copying", copying, "", "", false);
         rate(table, "GET, Netty with sendfile", sendfile, "", "", false);
         rate(
                 table,
                 "GET",
-                ours,
+                download,
                 String.format(Locale.ROOT, "%.0f %%", 100 * share),
                 "at least 90 %",
                 share < MIN_DOWNLOAD_RATIO);
-        rate(table, "GET vs. sendfile", ours, String.format(Locale.ROOT, "%.0f %%", 100 * ofSendfile), "", false);
+        rate(
+                table,
+                "GET vs. sendfile",
+                download,
+                String.format(Locale.ROOT, "%.0f %%", 100 * sendfileRatio),
+                "",
+                false);
         rate(table, "local copy plus MD5", copy, "", "", false);
         rate(
                 table,
                 "PUT",
                 upload,
-                String.format(Locale.ROOT, "%.2f times as long", times),
+                String.format(Locale.ROOT, "%.2f times as long", uploadRatio),
                 "at most 1.5",
-                times > MAX_UPLOAD_RATIO);
+                uploadRatio > MAX_UPLOAD_RATIO);
         return table.render();
     }
 

@@ -76,8 +76,8 @@ final class LargePrefix {
                 return null;
             }));
             for (Future<?> part : parts) part.get();
-        } catch (ExecutionException failed) {
-            throw new IOException("failed to write the entries: " + failed.getCause(), failed.getCause());
+        } catch (ExecutionException e) {
+            throw new IOException("failed to write the entries: " + e.getCause(), e.getCause());
         }
     }
 

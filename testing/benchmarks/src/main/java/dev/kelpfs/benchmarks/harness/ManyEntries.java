@@ -197,7 +197,7 @@ final class ManyEntries {
     }
 
     /** Returns the name after which exactly {@code remaining} entries follow in sort order. */
-    private String nameBeforeLast(int left) {
+    private String nameBeforeLast(int remaining) {
         List<String> sorted = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             String name = name(i);
@@ -205,7 +205,7 @@ final class ManyEntries {
             if (name.startsWith(count > 1_000_000 ? "fff" : "f")) sorted.add(name);
         }
         sorted.sort(null);
-        return sorted.get(sorted.size() - 1 - left);
+        return sorted.get(sorted.size() - 1 - remaining);
     }
 
     /** Lists one page and returns the elapsed microseconds. */

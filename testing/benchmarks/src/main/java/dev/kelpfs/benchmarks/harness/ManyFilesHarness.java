@@ -57,8 +57,8 @@ public final class ManyFilesHarness {
         ManyFilesOptions options;
         try {
             options = ManyFilesOptions.parse(args);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -101,9 +101,9 @@ public final class ManyFilesHarness {
                     ticker)) {
                 try {
                     return measure(server, start, files, directory, baselineFiles, baselineResident);
-                } catch (IOException | RuntimeException failed) {
+                } catch (IOException | RuntimeException e) {
                     System.out.println("last volume server log lines:\n" + server.logTail());
-                    throw failed;
+                    throw e;
                 }
             }
         } finally {
@@ -112,12 +112,12 @@ public final class ManyFilesHarness {
     }
 
     private void store(ManyFiles files) throws IOException {
-        if (options.kept().isEmpty()) {
+        if (options.cacheDirectory().isEmpty()) {
             step("storing " + text("%,d files", files.files()));
             row("single-threaded append rate", "%,.0f/s", files.fill(ticker));
             return;
         }
-        Path kept = options.kept().get().resolve(Long.toString(files.files()));
+        Path kept = options.cacheDirectory().get().resolve(Long.toString(files.files()));
         Path complete = kept.resolve("complete");
         if (!Files.exists(complete)) {
             step("storing " + text("%,d files in " + kept, files.files()));
@@ -139,10 +139,10 @@ public final class ManyFilesHarness {
             long baselineFiles,
             long baselineResident)
             throws IOException, InterruptedException {
-        List<String> oneOfEach = new ArrayList<>();
+        List<String> probeTargets = new ArrayList<>();
         for (int i = 0; i < ManyFiles.VOLUMES; i++)
-            oneOfEach.add(target(files, files.files() / ManyFiles.VOLUMES * i + 1));
-        server.awaitReads(startNanos, oneOfEach);
+            probeTargets.add(target(files, files.files() / ManyFiles.VOLUMES * i + 1));
+        server.awaitReads(startNanos, probeTargets);
         row("startup time, cold page cache", "%.1f s", seconds(ticker.since(startNanos)));
         row("  startup CPU time, cold page cache", "%.1f s", seconds(server.cpuTime()));
 
@@ -194,12 +194,12 @@ public final class ManyFilesHarness {
 
         step("killing and restarting the server");
         server.kill();
-        row("startup time after kill -9", "%.1f s", seconds(server.start(oneOfEach)));
+        row("startup time after kill -9", "%.1f s", seconds(server.start(probeTargets)));
         row("  startup CPU time after kill -9", "%.1f s", seconds(server.cpuTime()));
         compare(server, files, random);
         step("stopping and restarting the server");
         row("stop", "%.1f s", seconds(server.stop()));
-        row("startup time after clean shutdown", "%.1f s", seconds(server.start(oneOfEach)));
+        row("startup time after clean shutdown", "%.1f s", seconds(server.start(probeTargets)));
         row("longest JVM safepoint pause", "%.1f ms", server.longestPause().toNanos() / 1e6);
         return resident;
     }

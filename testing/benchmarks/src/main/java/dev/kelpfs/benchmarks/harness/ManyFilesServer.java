@@ -125,7 +125,7 @@ final class ManyFilesServer implements AutoCloseable {
     private boolean canRead(String target) {
         try {
             return read(target).length > 0;
-        } catch (IOException notYet) {
+        } catch (IOException e) {
             return false;
         }
     }

@@ -82,9 +82,9 @@ final class MeasuredMount implements AutoCloseable {
                     .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                     .start();
             if (!unmounting.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) unmounting.destroyForcibly();
-        } catch (IOException notStarted) {
-            System.err.println(path + " may still be mounted: " + notStarted.getMessage());
-        } catch (InterruptedException interrupted) {
+        } catch (IOException e) {
+            System.err.println(path + " may still be mounted: " + e.getMessage());
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

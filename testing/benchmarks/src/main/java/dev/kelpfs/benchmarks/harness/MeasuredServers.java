@@ -1,6 +1,6 @@
 package dev.kelpfs.benchmarks.harness;
 
-import dev.kelpfs.benchmarks.ceiling.CeilingServer;
+import dev.kelpfs.benchmarks.ceiling.BaselineServer;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.testkit.process.ManagedProcess;
@@ -23,18 +23,19 @@ import java.util.regex.Pattern;
 final class MeasuredServers implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
-    private static final Pattern CEILING_READY = Pattern.compile("^ceiling ready on");
+    private static final Pattern BASELINE_READY = Pattern.compile("^ceiling ready on");
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final HttpFiles http;
     private final Path weed;
     private final TestDirectory directory;
-    private final Process ceiling;
+    private final Process baseline;
     private final Process master;
     private final Process volume;
 
     /** A process and its HTTP address. */
-    @SuppressWarnings("AvoidCommonTypeNames") // Shadowing java.lang.Process is harmless, because this class does not use it.
+    @SuppressWarnings(
+            "AvoidCommonTypeNames") // Shadowing java.lang.Process is harmless, because this class does not use it.
     record Process(ManagedProcess process, InetSocketAddress address) {}
 
     private MeasuredServers(HttpFiles http, Path weed, TestDirectory directory) throws InterruptedException {
@@ -42,12 +43,12 @@ final class MeasuredServers implements AutoCloseable {
         this.weed = weed;
         this.directory = directory;
         try {
-            ceiling = startCeiling();
+            baseline = startBaseline();
             master = startMaster();
             volume = startVolume();
-        } catch (RuntimeException | InterruptedException | AssertionError failed) {
+        } catch (RuntimeException | InterruptedException | AssertionError e) {
             close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -56,8 +57,8 @@ final class MeasuredServers implements AutoCloseable {
         return new MeasuredServers(http, weed, directory);
     }
 
-    Process ceiling() {
-        return ceiling;
+    Process baseline() {
+        return baseline;
     }
 
     Process master() {
@@ -73,13 +74,13 @@ final class MeasuredServers implements AutoCloseable {
         while (!open.isEmpty()) {
             try {
                 open.pop().close();
-            } catch (Exception failed) {
-                throw new IllegalStateException("failed to release a process or port", failed);
+            } catch (Exception e) {
+                throw new IllegalStateException("failed to release a process or port", e);
             }
         }
     }
 
-    private Process startCeiling() throws InterruptedException {
+    private Process startBaseline() throws InterruptedException {
         InetSocketAddress address = reserve();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -91,11 +92,11 @@ final class MeasuredServers implements AutoCloseable {
                 "-Xmx256m",
                 "-cp",
                 System.getProperty("java.class.path"),
-                CeilingServer.class.getName(),
+                BaselineServer.class.getName(),
                 HOST,
                 Integer.toString(address.getPort())));
         ManagedProcess process = run(ProcessPlan.of("ceiling", directory.path(), command));
-        process.awaitLine(CEILING_READY, STARTUP_TIMEOUT);
+        process.awaitLine(BASELINE_READY, STARTUP_TIMEOUT);
         return new Process(process, address);
     }
 

@@ -45,9 +45,9 @@ record MountOptions(RoundsOptions common, Set<String> parts, int mebibytes, int 
         try {
             return new MountOptions(
                     RoundsOptions.parse("mount", common.toArray(String[]::new)), parts, mebibytes, names);
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    String.valueOf(invalid.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, invalid);
+                    String.valueOf(e.getMessage()).lines().findFirst().orElse("") + "\n" + USAGE, e);
         }
     }
 }

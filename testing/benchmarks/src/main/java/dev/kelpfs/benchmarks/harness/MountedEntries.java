@@ -53,8 +53,8 @@ final class MountedEntries {
                 }));
             }
             for (Future<?> part : parts) part.get();
-        } catch (ExecutionException failed) {
-            throw new IOException("failed to create the entries", failed.getCause());
+        } catch (ExecutionException e) {
+            throw new IOException("failed to create the entries", e.getCause());
         }
     }
 

@@ -84,8 +84,8 @@ final class MountedTree {
                 }));
             }
             for (Future<?> part : parts) part.get();
-        } catch (ExecutionException failed) {
-            throw new IOException("failed to create the files", failed.getCause());
+        } catch (ExecutionException e) {
+            throw new IOException("failed to create the files", e.getCause());
         }
     }
 }

@@ -52,8 +52,8 @@ public final class NginxHarness {
         NginxHarness harness;
         try {
             harness = new NginxHarness(HarnessOptions.parse(args));
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -78,7 +78,7 @@ public final class NginxHarness {
                 TestDirectory directory = TestDirectory.create("bench-nginx");
                 MeasuredServers servers = MeasuredServers.start(http, options.weed(), directory);
                 Nginx nginx = new Nginx(executable, directory)) {
-            LoadGenerator load = options.ownLoad()
+            LoadGenerator load = options.useBuiltInLoad()
                     ? new BuiltInLoad(ticker)
                     : WrkLoad.find(directory.path())
                             .<LoadGenerator>map(wrk -> wrk)

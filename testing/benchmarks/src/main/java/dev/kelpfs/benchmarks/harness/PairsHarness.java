@@ -38,12 +38,12 @@ public final class PairsHarness {
         boolean isFilerBenchmark = arguments.remove("names");
         try {
             options = HarnessOptions.parse(arguments.toArray(String[]::new));
-            if (options.against().isEmpty()) {
+            if (options.baseline().isEmpty()) {
                 throw new IllegalArgumentException(
                         "missing -against=<launcher of the other checkout>, for example -against=../before/weed");
             }
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -64,7 +64,7 @@ public final class PairsHarness {
                 TestDirectory baselineDirectory = TestDirectory.create("there");
                 MeasuredServers candidate = MeasuredServers.start(http, options.weed(), candidateDirectory);
                 MeasuredServers baseline =
-                        MeasuredServers.start(http, options.against().orElseThrow(), baselineDirectory)) {
+                        MeasuredServers.start(http, options.baseline().orElseThrow(), baselineDirectory)) {
             LoadGenerator load = Harness.generator(options, Ticker.system(), candidateDirectory.path());
             SmallFileLoads first = loads(http, candidate, load, options, candidateDirectory.path(), content);
             SmallFileLoads second = loads(http, baseline, load, options, baselineDirectory.path(), content);

@@ -56,8 +56,8 @@ final class PresignedUrls {
             }
             signer = keyed(key);
             hash = MessageDigest.getInstance("SHA-256");
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("SHA-256 is required on every Java platform", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("SHA-256 is required on every Java platform", e);
         }
     }
 

@@ -23,8 +23,8 @@ public final class RepairHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("repair", args);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -33,17 +33,17 @@ public final class RepairHarness {
 
     private String measure(RoundsOptions options, Ticker ticker) throws IOException, InterruptedException {
         System.out.println("copying a 1 GiB volume");
-        List<VolumeCopies.Times> copies = VolumeCopies.measure(options.weed(), options.rounds(), ticker);
+        List<VolumeCopyBenchmark.Times> copies = VolumeCopyBenchmark.measure(options.weed(), options.rounds(), ticker);
         row(
                 "1 GiB gRPC stream, data discarded",
                 "%.2f s",
-                copies.stream().map(VolumeCopies.Times::stream).toList(),
+                copies.stream().map(VolumeCopyBenchmark.Times::stream).toList(),
                 "",
                 false);
         row(
                 "1 GiB volume, copied and verified",
                 "%.2f s",
-                copies.stream().map(VolumeCopies.Times::copy).toList(),
+                copies.stream().map(VolumeCopyBenchmark.Times::copy).toList(),
                 "",
                 false);
         List<Double> shares =

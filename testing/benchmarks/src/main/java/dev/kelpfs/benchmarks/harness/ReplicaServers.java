@@ -91,8 +91,8 @@ final class ReplicaServers implements AutoCloseable {
         while (!open.isEmpty()) {
             try {
                 open.pop().close();
-            } catch (Exception failed) {
-                throw new IllegalStateException("failed to release a process or port", failed);
+            } catch (Exception e) {
+                throw new IllegalStateException("failed to release a process or port", e);
             }
         }
     }

@@ -61,8 +61,8 @@ public final class S3Harness {
             if (isShort) arguments.addAll(0, List.of("-rounds=1", "-seconds=1"));
             harness = new S3Harness(
                     HarnessOptions.parse(arguments.toArray(String[]::new)), isShort ? S3Scale.SHORT : S3Scale.FULL);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -101,7 +101,7 @@ public final class S3Harness {
         ids.store(storedIds, scale.objects(), content);
         Path assign = Files.writeString(directory.resolve("assign"), "/dir/assign\n");
         Path storedKeys = storeObjects(kelp, directory.resolve("stored-keys"));
-        Optional<Path> executable = options.against().or(S3Servers::findMinio);
+        Optional<Path> executable = options.baseline().or(S3Servers::findMinio);
         if (executable.isEmpty())
             System.out.println("skipping MinIO: minio executable not found; specify it with -against=<path>");
         S3Requests minio = executable.isEmpty() ? null : requests(servers.startMinio(executable.get()));

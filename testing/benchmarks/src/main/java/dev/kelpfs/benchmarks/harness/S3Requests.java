@@ -103,8 +103,8 @@ final class S3Requests implements AutoCloseable {
                 }));
             }
             for (Future<?> part : parts) part.get();
-        } catch (ExecutionException failed) {
-            Throwable cause = requireNonNull(failed.getCause());
+        } catch (ExecutionException e) {
+            Throwable cause = requireNonNull(e.getCause());
             throw new IOException("failed to store the objects: " + cause.getMessage(), cause);
         }
     }

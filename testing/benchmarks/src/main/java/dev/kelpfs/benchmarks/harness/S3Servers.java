@@ -127,8 +127,8 @@ final class S3Servers implements AutoCloseable {
         while (!open.isEmpty()) {
             try {
                 open.pop().close();
-            } catch (Exception failed) {
-                failures.add(failed);
+            } catch (Exception e) {
+                failures.add(e);
             }
         }
         if (!failures.isEmpty())

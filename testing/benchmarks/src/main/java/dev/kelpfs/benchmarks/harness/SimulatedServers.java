@@ -83,7 +83,7 @@ final class SimulatedServers implements AutoCloseable {
                 Thread.sleep(HEARTBEAT_INTERVAL_MILLIS);
                 for (Node node : nodes) node.stream.onNext(node.name.build());
             }
-        } catch (InterruptedException | IllegalStateException closed) {
+        } catch (InterruptedException | IllegalStateException e) {
             Thread.currentThread().interrupt();
         }
     }

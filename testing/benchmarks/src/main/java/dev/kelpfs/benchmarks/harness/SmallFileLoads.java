@@ -92,7 +92,7 @@ final class SmallFileLoads {
     /** Runs one workload against its server. */
     Sample run(LoadKind kind, Duration duration) throws IOException, InterruptedException {
         MeasuredServers.Process server = switch (kind) {
-            case CEILING -> servers.ceiling();
+            case CEILING -> servers.baseline();
             case GET, RAW_POST, MULTIPART_POST, TEXT_GET, TEXT_POST -> servers.volume();
             case ASSIGN -> servers.master();
         };

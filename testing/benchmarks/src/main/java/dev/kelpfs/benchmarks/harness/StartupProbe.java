@@ -50,11 +50,12 @@ final class StartupProbe {
                         HttpFiles.Range range = http.assign(address, 1);
                         http.store(range.url(), range.first(), content);
                         return ticker.since(start);
-                    } catch (IOException notYet) {
+                    } catch (IOException e) {
                         if (ticker.since(start).compareTo(TIMEOUT) > 0 || !server.isAlive()) {
                             throw new IOException(
-                                    "failed to store the first file: " + notYet.getMessage() + "\n" + server.log().tail(),
-                                    notYet);
+                                    "failed to store the first file: " + e.getMessage() + "\n"
+                                            + server.log().tail(),
+                                    e);
                         }
                     }
                     Thread.sleep(POLL_INTERVAL_MILLIS);
@@ -72,7 +73,7 @@ final class StartupProbe {
                 while (process.isAlive()) {
                     try {
                         peak = Math.max(peak, process.status().peakResidentBytes());
-                    } catch (IOException exited) {
+                    } catch (IOException e) {
                         break;
                     }
                 }

@@ -33,8 +33,8 @@ public final class SyncHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("sync", args);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }

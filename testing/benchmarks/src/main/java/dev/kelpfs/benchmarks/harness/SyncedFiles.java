@@ -109,8 +109,8 @@ final class SyncedFiles {
                 }));
             }
             for (Future<?> part : parts) part.get();
-        } catch (ExecutionException failed) {
-            throw new IOException("failed to store a file", failed.getCause());
+        } catch (ExecutionException e) {
+            throw new IOException("failed to store a file", e.getCause());
         }
         return acknowledged;
     }
@@ -142,7 +142,7 @@ final class SyncedFiles {
                             next.get().getEventNotification().getNewEntry().getName();
                     if (!name.isEmpty()) nanos.putIfAbsent(name, ticker.nanos());
                 }
-            } catch (IOException closed) {
+            } catch (IOException e) {
                 // Expected when the measurement ends. If the filer failed instead, await() times out and reports it.
             }
         }

@@ -86,8 +86,8 @@ final class TargetFiles {
                 }));
             }
             for (Future<?> part : parts) part.get();
-        } catch (ExecutionException failed) {
-            Throwable cause = requireNonNull(failed.getCause());
+        } catch (ExecutionException e) {
+            Throwable cause = requireNonNull(e.getCause());
             throw new IOException("failed to store the files to read: " + cause.getMessage(), cause);
         }
         Collections.shuffle(stored, random);

@@ -25,7 +25,7 @@ public final class WarmupHarness {
     private static final int FILE_BYTES = 1024;
     private static final Duration WINDOW = Duration.ofSeconds(5);
     /** Time windows shown in the table, identified by their end time in seconds. */
-    private static final List<Integer> SHOWN = List.of(5, 10, 15, 20, 30, 60);
+    private static final List<Integer> REPORTED_WINDOWS = List.of(5, 10, 15, 20, 30, 60);
     /** Seconds after startup from which the server counts as warm. Later windows define the steady-state rate. */
     private static final int WARM_SECONDS = 60;
 
@@ -52,8 +52,8 @@ public final class WarmupHarness {
         WarmupHarness harness;
         try {
             harness = new WarmupHarness(HarnessOptions.parse(args), seed.bytes(FILE_BYTES));
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -65,8 +65,8 @@ public final class WarmupHarness {
         for (int round = 1; round <= options.rounds(); round++) {
             for (LoadKind kind : KINDS) {
                 System.out.println("round " + round + " of " + options.rounds() + ", " + kind.title);
-                run(kind, options.weed(), options.against().isPresent() ? kind.title + ", candidate" : kind.title);
-                if (options.against().isPresent()) run(kind, options.against().get(), kind.title + ", baseline");
+                run(kind, options.weed(), options.baseline().isPresent() ? kind.title + ", candidate" : kind.title);
+                if (options.baseline().isPresent()) run(kind, options.baseline().get(), kind.title + ", baseline");
             }
         }
         return render();
@@ -104,7 +104,7 @@ public final class WarmupHarness {
 
     private String render() {
         List<String> headers = new ArrayList<>(List.of("thousand requests/s (% of warm rate)"));
-        SHOWN.forEach(end -> headers.add("to " + end + " s"));
+        REPORTED_WINDOWS.forEach(end -> headers.add("to " + end + " s"));
         headers.addAll(List.of("warm", "CPU µs cold", "CPU µs warm"));
         MarkdownTable table = new MarkdownTable(headers.toArray(String[]::new));
         samples.forEach((row, windows) -> {
@@ -114,12 +114,13 @@ public final class WarmupHarness {
                     .toList();
             double warmRate = Medians.of(warm, Sample::perSecond);
             List<String> cells = new ArrayList<>(List.of(row));
-            for (int end : SHOWN) {
+            for (int end : REPORTED_WINDOWS) {
                 double rate = Medians.of(requireNonNull(windows.get(end)), Sample::perSecond);
                 cells.add(text("%.1f", rate / 1000) + text(" (%.0f %%)", 100 * rate / warmRate));
             }
             cells.add(text("%.1f", warmRate / 1000));
-            cells.add(text("%.0f", Medians.of(requireNonNull(windows.get(SHOWN.getFirst())), Sample::cpuMicros)));
+            cells.add(text(
+                    "%.0f", Medians.of(requireNonNull(windows.get(REPORTED_WINDOWS.getFirst())), Sample::cpuMicros)));
             cells.add(text("%.0f", Medians.of(warm, Sample::cpuMicros)));
             table.row(cells.toArray(String[]::new));
         });

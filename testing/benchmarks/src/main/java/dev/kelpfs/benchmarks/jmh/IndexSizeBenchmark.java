@@ -50,7 +50,7 @@ public class IndexSizeBenchmark {
         /** Mean index bytes per needle over the second half of the fill. */
         public double bytesPerNeedle;
         /** Maximum index bytes per needle over the second half of the fill. */
-        public double mostBytesPerNeedle;
+        public double maxBytesPerNeedle;
         /** Index bytes per needle after all inserts. */
         public double finalBytesPerNeedle;
 
@@ -59,7 +59,7 @@ public class IndexSizeBenchmark {
 
         @Setup(Level.Iteration)
         public void reset() {
-            bytesPerNeedle = mostBytesPerNeedle = finalBytesPerNeedle = longestInsertMicros = longestSeenMicros = 0;
+            bytesPerNeedle = maxBytesPerNeedle = finalBytesPerNeedle = longestInsertMicros = longestSeenMicros = 0;
         }
     }
 
@@ -98,7 +98,7 @@ public class IndexSizeBenchmark {
                 counters.longestSeenMicros = Math.max(counters.longestSeenMicros, took / 1e3);
                 if (i < keys / 2 || i % step != 0) continue;
                 double bytes = (double) index.memoryBytes() / i;
-                counters.mostBytesPerNeedle = Math.max(counters.mostBytesPerNeedle, bytes);
+                counters.maxBytesPerNeedle = Math.max(counters.maxBytesPerNeedle, bytes);
                 sum += bytes;
                 samples++;
                 before = ticker.nanos();

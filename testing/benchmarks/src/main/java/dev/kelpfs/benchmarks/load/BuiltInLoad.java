@@ -41,13 +41,13 @@ public final class BuiltInLoad implements LoadGenerator {
         long failures = 0;
         long start = ticker.nanos();
         try (ExecutorService executor = Executors.newFixedThreadPool(threads)) {
-            for (Future<LoadThread.Count> part : executor.invokeAll(parts)) {
-                LoadThread.Count count = part.get();
+            for (Future<LoadThread.ThreadResult> part : executor.invokeAll(parts)) {
+                LoadThread.ThreadResult count = part.get();
                 latencies.add(count.latencies());
                 failures += count.failures();
             }
-        } catch (ExecutionException failed) {
-            Throwable cause = requireNonNull(failed.getCause());
+        } catch (ExecutionException e) {
+            Throwable cause = requireNonNull(e.getCause());
             throw new IOException("load run against " + workload.address() + " failed: " + cause.getMessage(), cause);
         }
         return new LoadResult(

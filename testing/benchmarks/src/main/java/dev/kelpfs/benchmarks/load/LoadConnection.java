@@ -31,9 +31,9 @@ final class LoadConnection implements AutoCloseable {
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             channel.configureBlocking(false);
             return new LoadConnection(channel, selector, maxRequestBytes);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             channel.close();
-            throw failed;
+            throw e;
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
 /** One thread of the built-in load generator: a selector and its share of the connections. */
-final class LoadThread implements Callable<LoadThread.Count> {
+final class LoadThread implements Callable<LoadThread.ThreadResult> {
     /** Buffer space reserved for the request target; larger than any target that the benchmarks generate. */
     private static final int MAX_TARGET_BYTES = 512;
 
@@ -28,7 +28,7 @@ final class LoadThread implements Callable<LoadThread.Count> {
     private long failures;
 
     /** The result of one thread. */
-    record Count(LatencyHistogram latencies, long failures) {}
+    record ThreadResult(LatencyHistogram latencies, long failures) {}
 
     LoadThread(Workload workload, Supplier<byte[]> targets, int connections, long durationNanos, Ticker ticker) {
         this.workload = workload;
@@ -45,7 +45,7 @@ final class LoadThread implements Callable<LoadThread.Count> {
     }
 
     @Override
-    public Count call() throws IOException {
+    public ThreadResult call() throws IOException {
         List<LoadConnection> open = new ArrayList<>();
         try (Selector selector = Selector.open()) {
             for (int i = 0; i < connections; i++) open.add(connect(selector));
@@ -57,7 +57,7 @@ final class LoadThread implements Callable<LoadThread.Count> {
         } finally {
             for (LoadConnection connection : open) connection.close();
         }
-        return new Count(latencies, failures);
+        return new ThreadResult(latencies, failures);
     }
 
     private LoadConnection connect(Selector selector) throws IOException {
@@ -78,7 +78,7 @@ final class LoadThread implements Callable<LoadThread.Count> {
             latencies.record(ticker.nanos() - connection.sentNanos());
             if (status < 200 || status >= 400) failures++;
             sendNext(connection);
-        } catch (IOException broken) {
+        } catch (IOException e) {
             failures++;
             replace(connection, selector, open);
         }
@@ -95,7 +95,7 @@ final class LoadThread implements Callable<LoadThread.Count> {
             LoadConnection fresh = connect(selector);
             open.add(fresh);
             sendNext(fresh);
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             failures++;
         }
     }

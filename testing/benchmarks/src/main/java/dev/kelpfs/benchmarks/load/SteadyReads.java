@@ -69,8 +69,8 @@ public final class SteadyReads {
         stopped = true;
         try {
             return work.get();
-        } catch (ExecutionException failed) {
-            throw new IOException("steady reads aborted: " + failed.getCause(), failed.getCause());
+        } catch (ExecutionException e) {
+            throw new IOException("steady reads aborted: " + e.getCause(), e.getCause());
         }
     }
 

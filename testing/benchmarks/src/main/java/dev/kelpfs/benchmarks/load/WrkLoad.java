@@ -48,7 +48,7 @@ public final class WrkLoad implements LoadGenerator {
                 Files.write(script, in.readAllBytes());
             }
             return Optional.of(new WrkLoad(script, version.find() ? version.group(1) : "(unknown version)"));
-        } catch (IOException notInstalled) {
+        } catch (IOException e) {
             return Optional.empty();
         }
     }

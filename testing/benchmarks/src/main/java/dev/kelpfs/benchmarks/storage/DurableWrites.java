@@ -84,8 +84,8 @@ final class DurableWrites {
         for (Future<Long> writer : running) {
             try {
                 writes += writer.get();
-            } catch (ExecutionException failed) {
-                throw new IOException("a writer failed", failed.getCause());
+            } catch (ExecutionException e) {
+                throw new IOException("a writer failed", e.getCause());
             }
         }
         return writes;

@@ -65,8 +65,8 @@ public final class EcHarness {
         RoundsOptions options;
         try {
             options = RoundsOptions.parse("ec", args);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }

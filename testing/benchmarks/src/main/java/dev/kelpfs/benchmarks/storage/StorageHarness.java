@@ -40,8 +40,8 @@ public final class StorageHarness {
         StorageOptions options;
         try {
             options = StorageOptions.parse(args);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }

@@ -70,8 +70,8 @@ record StorageOptions(int needles, int rounds, int seconds, int writers, int vol
         String text = take(flags, name, Integer.toString(defaultValue));
         try {
             return Integer.parseInt(text);
-        } catch (NumberFormatException noNumber) {
-            throw new IllegalArgumentException("-" + name + " must be a number, got \"" + text + "\"", noNumber);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException("-" + name + " must be a number, got \"" + text + "\"", e);
         }
     }
 

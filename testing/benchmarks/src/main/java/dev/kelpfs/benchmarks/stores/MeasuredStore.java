@@ -1,6 +1,6 @@
 package dev.kelpfs.benchmarks.stores;
 
-import dev.kelpfs.benchmarks.stores.BareClient.EntryRow;
+import dev.kelpfs.benchmarks.stores.RawDatabaseClient.EntryRow;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryCodec;
 import dev.kelpfs.entry.EntryPath;
@@ -13,7 +13,7 @@ import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
-import dev.kelpfs.namespace.store.external.DatabaseChoice;
+import dev.kelpfs.namespace.store.external.DatabaseConfig;
 import dev.kelpfs.namespace.store.external.ExternalStore;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.wire.filer.Entry;
@@ -55,24 +55,24 @@ final class MeasuredStore implements AutoCloseable {
 
     private final EntryStore store;
     private final Namespace names;
-    private final List<BareClient> bare;
+    private final List<RawDatabaseClient> raw;
     private final byte[] value = EntryCodec.encode(FILE);
     /** A sample event, as the filer writes it. */
     private final byte[] event;
 
     private final AtomicLong events = new AtomicLong();
     private final int[] inserted;
-    private final int[] bareInserted;
+    private final int[] rawInserted;
 
     /**
      * Opens the store.
      *
      * @param raw one raw client per benchmark client
      */
-    MeasuredStore(StoreSettings settings, List<BareClient> bare) throws IOException, NamespaceException {
+    MeasuredStore(StoreSettings settings, List<RawDatabaseClient> raw) throws IOException, NamespaceException {
         InstantSource clock = InstantSource.system();
         this.store = ExternalStore.open(
-                new DatabaseChoice(settings, MeasuredStore.class.getClassLoader()),
+                new DatabaseConfig(settings, MeasuredStore.class.getClassLoader()),
                 clock,
                 Ticker.system(),
                 new Seed(1).random());
@@ -82,10 +82,10 @@ final class MeasuredStore implements AutoCloseable {
                 clock,
                 new BucketPaths(EntryPath.parse("/buckets")),
                 () -> PathRules.NONE);
-        this.bare = List.copyOf(bare);
-        this.inserted = new int[bare.size()];
-        this.bareInserted = new int[bare.size()];
-        EntryPath first = EntryPath.parse("/for-" + bare.size()).child(name(0));
+        this.raw = List.copyOf(raw);
+        this.inserted = new int[raw.size()];
+        this.rawInserted = new int[raw.size()];
+        EntryPath first = EntryPath.parse("/for-" + raw.size()).child(name(0));
         this.event = names.create(first, FILE, WriteOptions.DEFAULT)
                 .event()
                 .orElseThrow()
@@ -94,18 +94,18 @@ final class MeasuredStore implements AutoCloseable {
 
     /** Measures the filer. Creates write their change events too, and reads bypass the filer's cache. */
     Rates filer(StoreLoad load) throws Exception {
-        List<EntryPath> directories = IntStream.range(0, bare.size())
+        List<EntryPath> directories = IntStream.range(0, raw.size())
                 .mapToObj(client -> EntryPath.parse("/filer-" + client))
                 .toList();
         double inserts = load.run(
                 inserted,
                 (client, number) ->
                         names.create(directories.get(client).child(name(number)), FILE, WriteOptions.DEFAULT));
-        double finds = load.run(new int[bare.size()], (client, number) -> {
+        double finds = load.run(new int[raw.size()], (client, number) -> {
             String name = name(number % inserted[client]);
             if (store.find(directories.get(client).child(name)).isEmpty()) throw new IOException(name + " is missing");
         });
-        double listings = load.run(new int[bare.size()], (client, number) -> {
+        double listings = load.run(new int[raw.size()], (client, number) -> {
             int[] seen = new int[1];
             NameRange names =
                     NameRange.after(name(number % from(inserted[client]))).expecting(PAGE);
@@ -120,8 +120,8 @@ final class MeasuredStore implements AutoCloseable {
      *
      * @return entries per second
      */
-    double bareEntries(StoreLoad load) throws Exception {
-        return load.run(bareInserted, (client, number) -> bare.get(client).insert(entry(client, number)));
+    double rawEntries(StoreLoad load) throws Exception {
+        return load.run(rawInserted, (client, number) -> raw.get(client).insert(entry(client, number)));
     }
 
     private EntryRow entry(int client, int number) {
@@ -129,23 +129,23 @@ final class MeasuredStore implements AutoCloseable {
     }
 
     /** Measures the raw driver with the same rows as the filer. */
-    Rates bare(StoreLoad load) throws Exception {
+    Rates raw(StoreLoad load) throws Exception {
         double inserts = load.run(
-                bareInserted,
-                (client, number) -> bare.get(client)
+                rawInserted,
+                (client, number) -> raw.get(client)
                         .insert(
                                 entry(client, number),
                                 new EntryRow(
                                         "bare.events", HexFormat.of().toHexDigits(events.incrementAndGet()), event)));
-        double finds = load.run(new int[bare.size()], (client, number) -> {
-            int size = bare.get(client).find("/bare-" + client, name(number % bareInserted[client]));
+        double finds = load.run(new int[raw.size()], (client, number) -> {
+            int size = raw.get(client).find("/bare-" + client, name(number % rawInserted[client]));
             if (size != value.length) throw new IOException("value has " + size + " bytes, expected " + value.length);
         });
         double listings = load.run(
-                new int[bare.size()],
+                new int[raw.size()],
                 (client, number) -> requirePage(
-                        bare.get(client).list("/bare-" + client, name(number % from(bareInserted[client])), PAGE),
-                        bareInserted[client]));
+                        raw.get(client).list("/bare-" + client, name(number % from(rawInserted[client])), PAGE),
+                        rawInserted[client]));
         return new Rates(inserts, finds, listings);
     }
 
@@ -167,6 +167,6 @@ final class MeasuredStore implements AutoCloseable {
     public void close() throws IOException, SQLException {
         names.close();
         store.close();
-        for (BareClient client : bare) client.close();
+        for (RawDatabaseClient client : raw) client.close();
     }
 }

@@ -45,8 +45,8 @@ public final class StoresHarness {
         StoresOptions options;
         try {
             options = StoresOptions.parse(args);
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -54,7 +54,7 @@ public final class StoresHarness {
         for (String database : options.databases()) {
             try (TestDirectory directory = TestDirectory.create("bench-" + database)) {
                 harness.measure(database, directory);
-            } catch (TestAbortedException notInstalled) {
+            } catch (TestAbortedException e) {
                 harness.table.row(database, "", "", "skipped", "");
             }
         }
@@ -62,7 +62,7 @@ public final class StoresHarness {
     }
 
     private interface Clients {
-        BareClient connect() throws Exception;
+        RawDatabaseClient connect() throws Exception;
     }
 
     private void measure(String database, TestDirectory directory) throws Exception {
@@ -70,7 +70,7 @@ public final class StoresHarness {
             case "redis" -> {
                 try (RedisServer server = RedisServer.start(directory.path())) {
                     StoreSettings settings = StoreSettings.of("redis2", Map.of("address", server.address()));
-                    measure(database, settings, () -> new BareRedis(server.address()));
+                    measure(database, settings, () -> new RawRedisClient(server.address()));
                 }
             }
             case "cassandra" -> {
@@ -82,7 +82,7 @@ public final class StoresHarness {
                 try (SqlServer server = database.equals("postgres")
                         ? SqlServer.postgres(directory.path())
                         : SqlServer.mariadb(directory.path())) {
-                    measure(database, server.emptyDatabase(), () -> new BareSql(server.connect()));
+                    measure(database, server.emptyDatabase(), () -> new RawSqlClient(server.connect()));
                 }
             }
         }
@@ -97,7 +97,7 @@ public final class StoresHarness {
                     + " PRIMARY KEY ((dirhash, directory), name)) WITH CLUSTERING ORDER BY (name ASC)");
         }
         try (CqlSession session = session(server, KEYSPACE)) {
-            BareClient shared = new BareCassandra(session);
+            RawDatabaseClient shared = new RawCassandraClient(session);
             measure(
                     "cassandra",
                     StoreSettings.of("cassandra2", Map.of("hosts", server.address(), "keyspace", KEYSPACE)),
@@ -122,31 +122,31 @@ public final class StoresHarness {
     private void measure(String database, StoreSettings settings, Clients clients) throws Exception {
         // Open the store once to create the table, which must exist before the driver can prepare its statements.
         new MeasuredStore(settings, List.of()).close();
-        List<BareClient> bare = new ArrayList<>();
-        for (int i = 0; i < options.clients(); i++) bare.add(clients.connect());
+        List<RawDatabaseClient> raw = new ArrayList<>();
+        for (int i = 0; i < options.clients(); i++) raw.add(clients.connect());
         StoreLoad load = new StoreLoad(options.clients(), options.duration(), Ticker.system());
         List<MeasuredStore.Rates> filer = new ArrayList<>();
         List<MeasuredStore.Rates> driver = new ArrayList<>();
         List<Double> entries = new ArrayList<>();
-        try (MeasuredStore store = new MeasuredStore(settings, bare)) {
+        try (MeasuredStore store = new MeasuredStore(settings, raw)) {
             // Give the filer an extra warm-up, because it needs much more JIT compilation than a raw driver.
             store.filer(new StoreLoad(options.clients(), WARM_UP, Ticker.system()));
             for (int round = 0; round <= options.rounds(); round++) {
-                MeasuredStore.Rates one = store.filer(load);
-                MeasuredStore.Rates other = store.bare(load);
-                double withoutEvents = store.bareEntries(load);
+                MeasuredStore.Rates filerResult = store.filer(load);
+                MeasuredStore.Rates driverResult = store.raw(load);
+                double withoutEvents = store.rawEntries(load);
                 System.out.printf(
                         Locale.ROOT,
                         "%s round %d: filer %s, driver %s, without events %.0f%n",
                         database,
                         round,
-                        one,
-                        other,
+                        filerResult,
+                        driverResult,
                         withoutEvents);
                 if (round == 0) continue;
                 entries.add(withoutEvents);
-                filer.add(one);
-                driver.add(other);
+                filer.add(filerResult);
+                driver.add(driverResult);
             }
         }
         row(database + ": creates, with events", filer, driver, MeasuredStore.Rates::inserts);
@@ -167,17 +167,21 @@ public final class StoresHarness {
             List<MeasuredStore.Rates> filer,
             List<MeasuredStore.Rates> driver,
             ToDoubleFunction<MeasuredStore.Rates> rate) {
-        double one = Medians.of(filer, rate);
-        double other = Medians.of(driver, rate);
+        double filerResult = Medians.of(filer, rate);
+        double driverResult = Medians.of(driver, rate);
         table.row(
-                label, rate(one), rate(other), share(one, other), "80 %" + (one < MIN_RATIO * other ? " MISSED" : ""));
+                label,
+                rate(filerResult),
+                rate(driverResult),
+                share(filerResult, driverResult),
+                "80 %" + (filerResult < MIN_RATIO * driverResult ? " MISSED" : ""));
     }
 
     private static String rate(double calls) {
         return String.format(Locale.ROOT, "%,.0f/s", calls);
     }
 
-    private static String share(double one, double other) {
-        return String.format(Locale.ROOT, "%.0f %%", 100 * one / other);
+    private static String share(double filerResult, double driverResult) {
+        return String.format(Locale.ROOT, "%.0f %%", 100 * filerResult / driverResult);
     }
 }

@@ -56,7 +56,7 @@ class ReportTest {
         assertThat(options.rounds()).isEqualTo(3);
         assertThat(options.seconds()).isEqualTo(1);
         assertThat(options.connections()).isEqualTo(64);
-        assertThat(options.ownLoad()).isTrue();
+        assertThat(options.useBuiltInLoad()).isTrue();
         for (String bad : List.of("-round=3", "rounds=3", "-rounds", "-rounds=x", "-rounds=0", "-load=ab")) {
             assertThatThrownBy(() -> HarnessOptions.parse(bad)).isInstanceOf(IllegalArgumentException.class);
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kelpfs.benchmarks.ceiling.CeilingServer;
+import dev.kelpfs.benchmarks.ceiling.BaselineServer;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
@@ -43,7 +43,7 @@ class LoadGeneratorTest {
     @Test
     void unreachableServerFailsInsteadOfReportingZero(TestDirectory directory) throws Exception {
         InetSocketAddress gone;
-        try (CeilingServer server = CeilingServer.start(ANY, 1)) {
+        try (BaselineServer server = BaselineServer.start(ANY, 1)) {
             gone = server.address();
         }
         Workload workload = Workload.get(gone, targets(directory));
@@ -80,7 +80,7 @@ class LoadGeneratorTest {
 
     private static void shortLoad(LoadGenerator generator, TestDirectory directory, Duration duration)
             throws Exception {
-        try (CeilingServer server = CeilingServer.start(ANY, 1)) {
+        try (BaselineServer server = BaselineServer.start(ANY, 1)) {
             for (Workload workload : List.of(
                     Workload.get(server.address(), targets(directory)),
                     new Workload(

@@ -31,7 +31,9 @@ class StorageHarnessIT {
                 StorageHarness.run(options, Ticker.system()).lines().toList();
         assertThat(lines).anySatisfy(line -> assertThat(line).contains("append", "1,000 needles", "/s"));
         assertThat(lines).anySatisfy(line -> assertThat(line).contains("open, 1,000 needles", " s |"));
-        assertThat(lines).anySatisfy(line -> assertThat(line).contains("fsync, 4 writers, 1 volume, no added sync latency", "/s"));
+        assertThat(lines)
+                .anySatisfy(
+                        line -> assertThat(line).contains("fsync, 4 writers, 1 volume, no added sync latency", "/s"));
         assertThat(directory.path()).isEmptyDirectory();
     }
 

@@ -181,8 +181,8 @@ public final class CassandraServer implements DatabaseServer {
                     }
                 });
                 break;
-            } catch (AssertionError notYet) {
-                if (minute == START_TIMEOUT_MINUTES || !started.isAlive()) throw notYet;
+            } catch (AssertionError e) {
+                if (minute == START_TIMEOUT_MINUTES || !started.isAlive()) throw e;
             }
         }
         return started;

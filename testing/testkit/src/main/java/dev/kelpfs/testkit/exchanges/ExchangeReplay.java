@@ -46,10 +46,10 @@ public final class ExchangeReplay {
     }
 
     /** An error status returned by a call. The message has the form {@code NOT_FOUND: description}. */
-    public static final class CallFailed extends Exception {
+    public static final class CallFailedException extends Exception {
         private static final long serialVersionUID = 1;
 
-        public CallFailed(String codeAndDescription, Throwable cause) {
+        public CallFailedException(String codeAndDescription, Throwable cause) {
             super(codeAndDescription, cause);
         }
     }
@@ -84,8 +84,8 @@ public final class ExchangeReplay {
             number++;
             try {
                 play(JsonParser.parseString(fill(step.toString())).getAsJsonObject(), Ticker.system());
-            } catch (AssertionError | IOException mismatch) {
-                throw new AssertionError("step " + number + ", " + mismatch.getMessage(), mismatch);
+            } catch (AssertionError | IOException e) {
+                throw new AssertionError("step " + number + ", " + e.getMessage(), e);
             }
         }
     }
@@ -96,8 +96,8 @@ public final class ExchangeReplay {
             try {
                 playOnce(step);
                 return;
-            } catch (AssertionError | IOException mismatch) {
-                if (ticker.since(startNanos).toMillis() >= limitMillis) throw mismatch;
+            } catch (AssertionError | IOException e) {
+                if (ticker.since(startNanos).toMillis() >= limitMillis) throw e;
                 Thread.sleep(RETRY_DELAY_MILLIS);
             }
         }
@@ -123,8 +123,8 @@ public final class ExchangeReplay {
         try {
             int take = step.has("take") ? step.get("take").getAsInt() : Integer.MAX_VALUE;
             response = server.rpc.call(method.substring(method.indexOf('/') + 1), message, take);
-        } catch (CallFailed failed) {
-            String text = String.valueOf(failed.getMessage());
+        } catch (CallFailedException e) {
+            String text = String.valueOf(e.getMessage());
             if (!expected.has("error")) throw new AssertionError(method + ": " + text);
             if (expected.get("error") instanceof JsonObject rule)
                 JsonExpectation.matches(rule.get("matches").getAsString(), text, method);

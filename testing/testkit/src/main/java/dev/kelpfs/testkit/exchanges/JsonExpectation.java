@@ -54,7 +54,7 @@ final class JsonExpectation {
                 try {
                     check(item, one, path);
                     return;
-                } catch (AssertionError other) {
+                } catch (AssertionError e) {
                     // Try the next item.
                 }
             }

@@ -81,8 +81,8 @@ public final class RecordedExchanges implements AutoCloseable {
             if (skipped.containsKey(title)) throw new TestAbortedException(skipped.get(title));
             try {
                 work.run();
-            } catch (AssertionError mismatch) {
-                throw new AssertionError(recorded.get("why").getAsString() + " " + mismatch.getMessage(), mismatch);
+            } catch (AssertionError e) {
+                throw new AssertionError(recorded.get("why").getAsString() + " " + e.getMessage(), e);
             }
         });
     }
@@ -99,9 +99,9 @@ public final class RecordedExchanges implements AutoCloseable {
     private static void await(Future<?> played) throws Exception {
         try {
             played.get();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof AssertionError mismatch) throw mismatch;
-            throw failed;
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof AssertionError mismatch) throw mismatch;
+            throw e;
         }
     }
 

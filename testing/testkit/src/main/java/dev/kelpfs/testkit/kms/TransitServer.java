@@ -149,7 +149,7 @@ public final class TransitServer implements AutoCloseable {
                             requireNonNull(keys.get(name)).get(version - 1),
                             Arrays.copyOf(all, NONCE_BYTES))
                     .doFinal(all, NONCE_BYTES, all.length - NONCE_BYTES);
-        } catch (GeneralSecurityException changed) {
+        } catch (GeneralSecurityException e) {
             throw new ErrorResponse(400, "cipher: message authentication failed");
         }
     }
@@ -171,13 +171,13 @@ public final class TransitServer implements AutoCloseable {
             String token = Optional.ofNullable(exchange.getRequestHeaders().getFirst("X-Vault-Token"))
                     .orElse("");
             reply(exchange.getRequestURI().getPath().substring("/v1/".length()), token, request, reply);
-        } catch (ErrorResponse error) {
-            status = error.status;
+        } catch (ErrorResponse e) {
+            status = e.status;
             JsonArray errors = new JsonArray();
-            errors.add(error.getMessage());
+            errors.add(e.getMessage());
             reply.add("errors", errors);
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException(missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
         }
         byte[] bytes = reply.toString().getBytes(UTF_8);
         exchange.sendResponseHeaders(status, bytes.length);

@@ -40,8 +40,8 @@ final class PortLock implements AutoCloseable {
                 Files.setPosixFilePermissions(directory, EnumSet.allOf(PosixFilePermission.class));
             }
             return directory;
-        } catch (IOException failed) {
-            throw new UncheckedIOException("failed to create " + directory, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to create " + directory, e);
         }
     }
 
@@ -52,10 +52,10 @@ final class PortLock implements AutoCloseable {
         try {
             channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             if (channel.tryLock() != null) {
-                openToAll(file);
+                makeWorldWritable(file);
                 return Optional.of(new PortLock(file, channel));
             }
-        } catch (IOException | OverlappingFileLockException notOurs) {
+        } catch (IOException | OverlappingFileLockException e) {
             // The file belongs to another user; the caller tries the next port.
         }
         closeQuietly(channel);
@@ -64,10 +64,10 @@ final class PortLock implements AutoCloseable {
     }
 
     /** Makes the file world-writable, because it outlives the lock and another user may need the port next. */
-    private static void openToAll(Path file) {
+    private static void makeWorldWritable(Path file) {
         try {
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));
-        } catch (IOException notOurs) {
+        } catch (IOException e) {
             // The file belongs to another user, who has already made it world-writable.
         }
     }
@@ -82,8 +82,8 @@ final class PortLock implements AutoCloseable {
         if (channel == null) return;
         try {
             channel.close();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("failed to close a port lock file", failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to close a port lock file", e);
         }
     }
 }

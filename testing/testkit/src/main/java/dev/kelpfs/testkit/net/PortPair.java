@@ -87,8 +87,8 @@ public final class PortPair implements AutoCloseable {
     private static boolean isFree(int port) {
         try {
             return canBind("0.0.0.0", port) && (!hasIpv6() || canBind("::1", port));
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("numeric addresses always resolve", impossible);
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("numeric addresses always resolve", e);
         }
     }
 
@@ -101,7 +101,7 @@ public final class PortPair implements AutoCloseable {
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(socketAddress);
             return true;
-        } catch (IOException taken) {
+        } catch (IOException e) {
             return false;
         }
     }

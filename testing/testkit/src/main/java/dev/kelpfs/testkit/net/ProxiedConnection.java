@@ -41,12 +41,12 @@ final class ProxiedConnection {
     static void abort(Socket socket) {
         try {
             socket.setSoLinger(true, 0);
-        } catch (IOException alreadyClosed) {
+        } catch (IOException e) {
             // The socket is already closed.
         }
         try {
             socket.close();
-        } catch (IOException alreadyClosed) {
+        } catch (IOException e) {
             // The socket is already closed.
         }
     }
@@ -73,9 +73,9 @@ final class ProxiedConnection {
                     to.getOutputStream().write(buffer, 0, n);
                 }
             }
-        } catch (IOException broken) {
+        } catch (IOException e) {
             reset();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             reset();
         }
@@ -86,7 +86,7 @@ final class ProxiedConnection {
         try {
             sender.close();
             receiver.close();
-        } catch (IOException alreadyClosed) {
+        } catch (IOException e) {
             // Both ends already know that the connection is closed.
         }
         onClosed.accept(this);

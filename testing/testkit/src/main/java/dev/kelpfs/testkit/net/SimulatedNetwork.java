@@ -61,8 +61,8 @@ public final class SimulatedNetwork implements AutoCloseable {
         this.machines = machines;
         try {
             Files.writeString(hostsFile(OUTSIDE), hosts(0));
-        } catch (IOException failed) {
-            throw new UncheckedIOException("failed to write a hosts file in " + directory, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to write a hosts file in " + directory, e);
         }
     }
 
@@ -155,8 +155,8 @@ public final class SimulatedNetwork implements AutoCloseable {
     private static void accept(TcpProxy proxy) {
         try {
             proxy.acceptNew();
-        } catch (IOException taken) {
-            throw new UncheckedIOException("the address of " + proxy + " was taken in the meantime", taken);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the address of " + proxy + " was taken in the meantime", e);
         }
     }
 

@@ -20,7 +20,8 @@ public enum SlowClientBehavior {
      * @param compressed id of a file that is stored compressed
      * @param free the first of a range of unused file ids, one per client
      */
-    public IntFunction<SlowClients.Opening> opening(String stored, String large, String compressed, String free) {
+    public IntFunction<SlowClients.InitialRequest> opening(
+            String stored, String large, String compressed, String free) {
         return switch (this) {
             case HEADS -> _ -> opening("GET /" + stored + " HTTP/1.1\r\nHost: x\r\nX-Long: ", 0);
             case SMALL_UPLOADS -> i -> opening(put(free + "_" + i, 70_000), 60_000);
@@ -41,7 +42,7 @@ public enum SlowClientBehavior {
         return "PUT /" + file + " HTTP/1.1\r\nHost: x\r\nContent-Length: " + bytes + "\r\n\r\n";
     }
 
-    private static SlowClients.Opening opening(String head, long moreBytes) {
-        return new SlowClients.Opening(head, moreBytes);
+    private static SlowClients.InitialRequest opening(String head, long moreBytes) {
+        return new SlowClients.InitialRequest(head, moreBytes);
     }
 }

@@ -31,7 +31,7 @@ public final class SlowClients implements AutoCloseable {
      * @param head the request line and headers, in ASCII
      * @param moreBytes number of zero bytes that follow the headers
      */
-    public record Opening(String head, long moreBytes) {}
+    public record InitialRequest(String head, long moreBytes) {}
 
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10).asReadOnlyBuffer();
 
@@ -40,7 +40,7 @@ public final class SlowClients implements AutoCloseable {
         private final ByteBuffer head;
         private long moreBytes;
 
-        Pending(Opening opening) {
+        Pending(InitialRequest opening) {
             head = ByteBuffer.wrap(opening.head.getBytes(StandardCharsets.US_ASCII));
             moreBytes = opening.moreBytes;
         }
@@ -77,7 +77,7 @@ public final class SlowClients implements AutoCloseable {
      * @param opening supplies each client's initial data
      * @param drip the byte that each client then sends every second; 0 for none
      */
-    public static SlowClients open(InetSocketAddress server, int count, IntFunction<Opening> opening, char drip)
+    public static SlowClients open(InetSocketAddress server, int count, IntFunction<InitialRequest> opening, char drip)
             throws IOException {
         SlowClients clients = new SlowClients(Selector.open(), (byte) drip);
         try {
@@ -92,9 +92,9 @@ public final class SlowClients implements AutoCloseable {
                 boolean connected = channel.connect(server);
                 channel.register(clients.selector, connected ? SelectionKey.OP_WRITE : SelectionKey.OP_CONNECT, first);
             }
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             clients.closeAll();
-            throw failed;
+            throw e;
         }
         clients.thread.start();
         return clients;
@@ -123,10 +123,10 @@ public final class SlowClients implements AutoCloseable {
                 nextDrip += DRIP_INTERVAL.toNanos();
                 if (drip != 0) selector.keys().forEach(this::sendSlowly);
             }
-        } catch (ClosedSelectorException closed) {
+        } catch (ClosedSelectorException e) {
             return;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -140,7 +140,7 @@ public final class SlowClients implements AutoCloseable {
             sentBytes.addAndGet(sent);
             if (first && sent > 0) started.incrementAndGet();
             key.interestOps(pending.isDone() ? 0 : SelectionKey.OP_WRITE);
-        } catch (IOException closed) {
+        } catch (IOException e) {
             end(key);
         }
     }
@@ -149,7 +149,7 @@ public final class SlowClients implements AutoCloseable {
         if (!key.isValid() || !((Pending) key.attachment()).isDone()) return;
         try {
             sentBytes.addAndGet(((SocketChannel) key.channel()).write(ByteBuffer.wrap(new byte[] {drip})));
-        } catch (IOException closed) {
+        } catch (IOException e) {
             end(key);
         }
     }
@@ -159,7 +159,7 @@ public final class SlowClients implements AutoCloseable {
         ended.incrementAndGet();
         try {
             key.channel().close();
-        } catch (IOException alreadyBroken) {
+        } catch (IOException e) {
             // The connection is closed either way.
         }
     }
@@ -174,7 +174,7 @@ public final class SlowClients implements AutoCloseable {
         selector.close();
         try {
             thread.join();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         closeAll();

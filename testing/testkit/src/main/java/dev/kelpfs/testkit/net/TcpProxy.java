@@ -137,9 +137,9 @@ public final class TcpProxy implements AutoCloseable {
             server.setReuseAddress(true);
             server.bind(address);
             return server;
-        } catch (IOException failed) {
+        } catch (IOException e) {
             server.close();
-            throw new IOException("failed to listen on " + address, failed);
+            throw new IOException("failed to listen on " + address, e);
         }
     }
 
@@ -148,7 +148,7 @@ public final class TcpProxy implements AutoCloseable {
             while (!listening.isClosed()) {
                 try {
                     handle(listening.accept());
-                } catch (IOException closed) {
+                } catch (IOException e) {
                     // accept() fails when refuseNew() closes the socket, which ends the loop.
                 }
             }
@@ -166,7 +166,7 @@ public final class TcpProxy implements AutoCloseable {
             Socket toTarget = new Socket();
             try {
                 toTarget.connect(target, CONNECT_TIMEOUT_MILLIS);
-            } catch (IOException unreachable) {
+            } catch (IOException e) {
                 ProxiedConnection.abort(toTarget);
                 ProxiedConnection.abort(fromSender);
                 permits.release();
@@ -192,9 +192,9 @@ public final class TcpProxy implements AutoCloseable {
                 socket.close();
                 // Wait for the acceptor thread: the port is not released until it has returned from accept().
                 acceptor.join();
-            } catch (IOException failed) {
-                throw new UncheckedIOException("failed to close " + socket, failed);
-            } catch (InterruptedException interrupted) {
+            } catch (IOException e) {
+                throw new UncheckedIOException("failed to close " + socket, e);
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         }

@@ -37,9 +37,9 @@ public record ClientPrograms(TestDirectory work, Map<String, String> environment
      * @param code the exit code
      * @param out the combined standard output and standard error
      */
-    public record Ended(int code, String out) {}
+    public record ProgramResult(int code, String out) {}
 
-    public Ended run(String... command) throws IOException, InterruptedException {
+    public ProgramResult run(String... command) throws IOException, InterruptedException {
         requireInstalled(command[0]);
         List<String> limited = new ArrayList<>(List.of("timeout", LIMIT_SECONDS));
         limited.addAll(List.of(command));
@@ -50,7 +50,7 @@ public record ClientPrograms(TestDirectory work, Map<String, String> environment
         process.getOutputStream().close();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertTrue(process.waitFor(10, TimeUnit.SECONDS));
-        return new Ended(process.exitValue(), out);
+        return new ProgramResult(process.exitValue(), out);
     }
 
     public static void requireInstalled(String program) {
@@ -62,8 +62,8 @@ public record ClientPrograms(TestDirectory work, Map<String, String> environment
 
     /** Runs a program, asserts that it exits with status 0, and returns its output. */
     public String succeeds(String... command) throws IOException, InterruptedException {
-        Ended ended = run(command);
-        assertEquals(0, ended.code, String.join(" ", command) + " failed with output: " + ended.out);
-        return ended.out;
+        ProgramResult result = run(command);
+        assertEquals(0, result.code, String.join(" ", command) + " failed with output: " + result.out);
+        return result.out;
     }
 }

@@ -48,9 +48,8 @@ public final class ManagedProcess implements AutoCloseable {
             RUNNING.add(process);
             process.onExit().thenAccept(RUNNING::remove);
             return new ManagedProcess(plan, process, log);
-        } catch (IOException failed) {
-            throw new UncheckedIOException(
-                    "failed to start " + plan.name() + " with command " + plan.command(), failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to start " + plan.name() + " with command " + plan.command(), e);
         }
     }
 
@@ -149,8 +148,8 @@ public final class ManagedProcess implements AutoCloseable {
                 held[0] = condition.call();
                 return held[0] || !alive;
             });
-        } catch (AssertionError timedOut) {
-            throw new AssertionError(describe(String.valueOf(timedOut.getMessage())), timedOut);
+        } catch (AssertionError e) {
+            throw new AssertionError(describe(String.valueOf(e.getMessage())), e);
         }
         if (!held[0]) throw new AssertionError(describe("exited while waiting until " + description));
     }
@@ -160,7 +159,7 @@ public final class ManagedProcess implements AutoCloseable {
         killTree(process);
         try {
             awaitExit(KILL_TIMEOUT);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -34,8 +34,8 @@ public final class ProcessLog {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
             return new ProcessLog(file, Files.exists(file) ? Files.size(file) : 0);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("failed to prepare log file " + file, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to prepare log file " + file, e);
         }
     }
 
@@ -53,8 +53,8 @@ public final class ProcessLog {
                 if (pattern.matcher(line).find()) return Optional.of(line);
             }
             return Optional.empty();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("failed to read log file " + file, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to read log file " + file, e);
         }
     }
 
@@ -66,8 +66,8 @@ public final class ProcessLog {
             in.seek(from);
             in.readFully(bytes);
             return new String(bytes, StandardCharsets.UTF_8);
-        } catch (IOException failed) {
-            throw new UncheckedIOException("failed to read log file " + file, failed);
+        } catch (IOException e) {
+            throw new UncheckedIOException("failed to read log file " + file, e);
         }
     }
 }

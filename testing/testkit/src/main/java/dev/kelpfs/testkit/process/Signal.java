@@ -36,8 +36,8 @@ public enum Signal {
         int result;
         try {
             result = (int) KILL_CALL.invokeExact((int) pid, number);
-        } catch (Throwable unexpected) {
-            throw new IllegalStateException("failed to invoke kill(2)", unexpected);
+        } catch (Throwable e) {
+            throw new IllegalStateException("failed to invoke kill(2)", e);
         }
         if (result != 0)
             throw new IllegalStateException(

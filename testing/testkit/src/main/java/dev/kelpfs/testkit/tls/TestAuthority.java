@@ -81,8 +81,8 @@ public final class TestAuthority {
                     Der.element(DNS_NAME, "localhost".getBytes(StandardCharsets.US_ASCII)),
                     Der.element(IP_ADDRESS, InetAddress.getByName("127.0.0.1").getAddress()),
                     Der.element(IP_ADDRESS, InetAddress.getByName("::1").getAddress()));
-        } catch (IOException impossible) {
-            throw new IllegalStateException("literal addresses require no lookup", impossible);
+        } catch (IOException e) {
+            throw new IllegalStateException("literal addresses require no lookup", e);
         }
         String issued = sign(
                 new X500Principal("CN=" + commonName),
@@ -104,8 +104,8 @@ public final class TestAuthority {
             KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
             generator.initialize(bits);
             return generator.generateKeyPair();
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime cannot generate " + algorithm + " keys", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime cannot generate " + algorithm + " keys", e);
         }
     }
 
@@ -114,8 +114,8 @@ public final class TestAuthority {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return generator.generateKeyPair();
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("this Java runtime does not support curve P-256", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("this Java runtime does not support curve P-256", e);
         }
     }
 
@@ -136,8 +136,8 @@ public final class TestAuthority {
             signature.initSign(pair.getPrivate());
             signature.update(content);
             return pem("CERTIFICATE", Der.sequence(content, ECDSA_WITH_SHA256, Der.bits(signature.sign())));
-        } catch (GeneralSecurityException impossible) {
-            throw new IllegalStateException("failed to sign a certificate", impossible);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("failed to sign a certificate", e);
         }
     }
 }

@@ -131,7 +131,7 @@ class TcpProxyTest {
                 int next = socket.getInputStream().read();
                 assertThat(next).as("a byte sent after the gap").isNotEqualTo('c');
                 return next < 0;
-            } catch (SocketException reset) {
+            } catch (SocketException e) {
                 return true;
             }
         }
@@ -171,11 +171,11 @@ class TcpProxyTest {
                 Thread.ofVirtual().start(() -> {
                     try (socket) {
                         socket.getInputStream().transferTo(socket.getOutputStream());
-                    } catch (IOException gone) {
+                    } catch (IOException e) {
                         // The tests reset connections on purpose.
                     }
                 });
-            } catch (IOException closed) {
+            } catch (IOException e) {
                 return;
             }
         }

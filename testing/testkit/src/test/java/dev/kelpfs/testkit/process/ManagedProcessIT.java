@@ -110,7 +110,7 @@ class ManagedProcessIT {
     private static boolean hasExited(long pid) throws IOException {
         try {
             return state(pid) == 'Z';
-        } catch (NoSuchFileException gone) {
+        } catch (NoSuchFileException e) {
             return true;
         }
     }

@@ -90,9 +90,9 @@ public final class BenchmarkCommand implements Command {
         }
         return tool.run(() -> {
             BenchmarkPlan plan = BenchmarkPlan.of(invocation);
-            OutputFormat form = OutputFormat.of(invocation);
-            run(invocation, tool, plan, form, reports);
-            if (form == OutputFormat.JSON) {
+            OutputFormat format = OutputFormat.of(invocation);
+            run(invocation, tool, plan, format, reports);
+            if (format == OutputFormat.JSON) {
                 List<String> phases = reports.stream().map(PhaseReport::json).toList();
                 invocation.context().out().println("[" + String.join(",", phases) + "]");
             }
@@ -101,9 +101,9 @@ public final class BenchmarkCommand implements Command {
     }
 
     private static void run(
-            Invocation invocation, ToolRun tool, BenchmarkPlan plan, OutputFormat form, List<PhaseReport> reports)
+            Invocation invocation, ToolRun tool, BenchmarkPlan plan, OutputFormat format, List<PhaseReport> reports)
             throws IOException, InvalidArgumentsException {
-        if (form == OutputFormat.TEXT) {
+        if (format == OutputFormat.TEXT) {
             invocation
                     .context()
                     .out()
@@ -116,8 +116,9 @@ public final class BenchmarkCommand implements Command {
         try (KelpClient kelp = KelpClient.connect(options)) {
             // Wait until a master responds.
             kelp.settings();
-            if (plan.write()) reports.add(new WritePhase(plan, kelp, new PhaseRun(invocation, tool, plan, form)).run());
-            if (plan.read()) reports.add(new ReadPhase(plan, kelp, new PhaseRun(invocation, tool, plan, form)).run());
+            if (plan.write())
+                reports.add(new WritePhase(plan, kelp, new PhaseRun(invocation, tool, plan, format)).run());
+            if (plan.read()) reports.add(new ReadPhase(plan, kelp, new PhaseRun(invocation, tool, plan, format)).run());
         }
     }
 }

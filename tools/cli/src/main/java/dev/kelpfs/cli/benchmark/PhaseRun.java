@@ -29,15 +29,15 @@ final class PhaseRun {
     private final ProcessContext context;
     private final ToolRun tool;
     private final BenchmarkPlan plan;
-    private final OutputFormat form;
+    private final OutputFormat format;
     private final LongAdder failuresSeen = new LongAdder();
 
-    PhaseRun(Invocation invocation, ToolRun tool, BenchmarkPlan plan, OutputFormat form) {
+    PhaseRun(Invocation invocation, ToolRun tool, BenchmarkPlan plan, OutputFormat format) {
         this.invocation = invocation;
         this.context = invocation.context();
         this.tool = tool;
         this.plan = plan;
-        this.form = form;
+        this.format = format;
     }
 
     /** The body of one worker thread, which runs until no work is left. */
@@ -63,7 +63,7 @@ final class PhaseRun {
     }
 
     PhaseReport run(String title, PhaseCounters counters, Worker worker) throws IOException {
-        if (form == OutputFormat.TEXT) context.out().println(PhaseReport.heading(title));
+        if (format == OutputFormat.TEXT) context.out().println(PhaseReport.heading(title));
         long startNanos = context.ticker().nanos();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 Progress progress = invocation.progress(title, "requests").withTotal(counters.total(), 0)) {
@@ -85,7 +85,7 @@ final class PhaseRun {
                 counters.failedCount(),
                 counters.bytes(),
                 counters.latencies.summary());
-        if (form == OutputFormat.TEXT) context.out().print(report.text());
+        if (format == OutputFormat.TEXT) context.out().print(report.text());
         context.out().flush();
         return report;
     }
@@ -101,7 +101,7 @@ final class PhaseRun {
                 try {
                     worker.get(Math.max(1, left), TimeUnit.NANOSECONDS);
                     break;
-                } catch (TimeoutException stillRunning) {
+                } catch (TimeoutException e) {
                     double seconds = context.ticker().since(lineNanos).toNanos() / NANOS_PER_SECOND;
                     long completed = counters.completedCount();
                     long bytes = counters.bytes();
@@ -116,13 +116,13 @@ final class PhaseRun {
                     lineNanos = context.ticker().nanos();
                     lineCompleted = completed;
                     lineBytes = bytes;
-                } catch (InterruptedException interrupted) {
+                } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                     workers.forEach(other -> other.cancel(true));
-                    throw new IOException("the benchmark was interrupted", interrupted);
-                } catch (ExecutionException failed) {
+                    throw new IOException("the benchmark was interrupted", e);
+                } catch (ExecutionException e) {
                     workers.forEach(other -> other.cancel(true));
-                    throw new IOException("a worker failed: " + failed.getCause(), failed.getCause());
+                    throw new IOException("a worker failed: " + e.getCause(), e.getCause());
                 }
             }
         }
@@ -133,7 +133,7 @@ final class PhaseRun {
      * shown on the terminal instead.
      */
     private void report(Progress progress, String line, long completed) {
-        if (form == OutputFormat.TEXT) context.out().println(line);
-        else progress.counted(completed);
+        if (format == OutputFormat.TEXT) context.out().println(line);
+        else progress.setItemsDone(completed);
     }
 }

@@ -54,9 +54,9 @@ final class ReadPhase {
         try (FileContent content = kelp.get(id).orElseThrow(() -> new KelpException("file not found"))) {
             long bytes = drain(content.body(), buffer);
             counters.completed(phase.context().ticker().since(startNanos).toNanos(), bytes);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             counters.failed();
-            phase.failed("read of " + id, failed);
+            phase.failed("read of " + id, e);
         }
     }
 
@@ -73,9 +73,8 @@ final class ReadPhase {
                 String text = line.strip();
                 if (!text.isEmpty() && !text.startsWith("#")) ids.add(FileId.parse(text));
             }
-        } catch (IllegalArgumentException notAnId) {
-            throw new IOException(
-                    "id list " + plan.list() + " contains an invalid file id: " + notAnId.getMessage(), notAnId);
+        } catch (IllegalArgumentException e) {
+            throw new IOException("id list " + plan.list() + " contains an invalid file id: " + e.getMessage(), e);
         }
         return ids;
     }

@@ -76,9 +76,9 @@ final class WritePhase {
             NewFile file = NewFile.of(content).ofType(MIME);
             kelp.upload(assignment, plan.fsync() ? file.synced() : file);
             id = assignment.id();
-        } catch (KelpException failed) {
+        } catch (KelpException e) {
             counters.failed();
-            phase.failed("write " + number, failed);
+            phase.failed("write " + number, e);
             return;
         }
         counters.completed(phase.context().ticker().since(startNanos).toNanos(), content.length);
@@ -120,9 +120,9 @@ final class WritePhase {
         try {
             if (!kelp.delete(id)) throw new KelpException("already deleted");
             counters.completedUnmeasured();
-        } catch (KelpException failed) {
+        } catch (KelpException e) {
             counters.failed();
-            phase.failed("delete of " + id, failed);
+            phase.failed("delete of " + id, e);
         }
     }
 

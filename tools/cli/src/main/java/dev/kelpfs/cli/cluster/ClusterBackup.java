@@ -64,13 +64,13 @@ final class ClusterBackup {
      *
      * @param isComplete whether a restore would recover everything
      */
-    record Report(long names, int volumes, long copiedBytes, boolean isComplete) {}
+    record Report(long entries, int volumes, long copiedBytes, boolean isComplete) {}
 
     Report run() throws IOException {
         String cluster = servers.clusterId();
         saved.claim(cluster);
-        Summary names = saveMetadata();
-        if (names.volumes().isEmpty() && saved.metadata().hasFiles()) {
+        Summary entries = saveMetadata();
+        if (entries.volumes().isEmpty() && saved.metadata().hasFiles()) {
             throw new IOException("the filer has no files with data, but the existing backup does;"
                     + " nothing was saved. If the filer lost its metadata, restore names.meta.gz with fs.meta.load"
                     + " in weed shell. If all files were deleted on purpose, use another directory");
@@ -86,7 +86,7 @@ final class ClusterBackup {
         }
         // Referenced volumes can be missing from the topology: a master drops the volumes of an offline server, and has
         // none right after it starts.
-        Set<Long> unavailable = new TreeSet<>(names.volumes());
+        Set<Long> unavailable = new TreeSet<>(entries.volumes());
         unavailable.removeAll(present);
         if (!unavailable.isEmpty()) {
             log.accept("these volumes are referenced by files but are not on any live server: " + unavailable
@@ -97,14 +97,15 @@ final class ClusterBackup {
             // Do not commit the new metadata: the previous backup's volumes lack the data of files that have been
             // written or replaced since.
             log.accept("no volume was saved; keeping the previous backup");
-            return new Report(names.count(), copied, copiedBytes, false);
+            return new Report(entries.count(), copied, copiedBytes, false);
         }
         present.removeAll(failed);
         boolean hasAllData = revise(present);
         saved.complete();
         // Skip cleanup for SeaweedFS masters, which cannot distinguish volumes on offline servers from deleted volumes.
-        if (!cluster.isEmpty()) deleteUnneeded(names.volumes());
-        return new Report(names.count(), copied, copiedBytes, failed.isEmpty() && unavailable.isEmpty() && hasAllData);
+        if (!cluster.isEmpty()) deleteUnneeded(entries.volumes());
+        return new Report(
+                entries.count(), copied, copiedBytes, failed.isEmpty() && unavailable.isEmpty() && hasAllData);
     }
 
     /**
@@ -120,8 +121,8 @@ final class ClusterBackup {
         absent.removeAll(referenced);
         try {
             for (long id : servers.deleted(absent)) saved.volumes().delete(id(id));
-        } catch (IOException failed) {
-            log.accept("keeping backups of deleted volumes until the next run: " + failed.getMessage());
+        } catch (IOException e) {
+            log.accept("keeping backups of deleted volumes until the next run: " + e.getMessage());
         }
     }
 
@@ -165,8 +166,8 @@ final class ClusterBackup {
                         })
                         .copiedBytes();
                 return true;
-            } catch (IOException failed) {
-                log.accept(String.valueOf(failed.getMessage()));
+            } catch (IOException e) {
+                log.accept(String.valueOf(e.getMessage()));
             }
         }
         return false;
@@ -182,8 +183,8 @@ final class ClusterBackup {
                 copiedBytes += saved.volumes().adopt(copy.plain().get()).copiedBytes();
             saved.volumes().delete(id, copy.deletedKeys());
             return true;
-        } catch (IOException failed) {
-            log.accept("volume " + number + ": " + failed.getMessage());
+        } catch (IOException e) {
+            log.accept("volume " + number + ": " + e.getMessage());
             return false;
         }
     }
@@ -214,7 +215,8 @@ final class ClusterBackup {
         if (!revision.newVolumes().isEmpty())
             log.accept("some files were replaced faster than they could be saved; run the backup again");
         if (!failed.isEmpty())
-            log.accept("failed to save these volumes, which hold the data of files replaced during the backup: " + failed + "; run the backup again");
+            log.accept("failed to save these volumes, which hold the data of files replaced during the backup: "
+                    + failed + "; run the backup again");
         return revision.lost().isEmpty() && revision.newVolumes().isEmpty() && failed.isEmpty();
     }
 }

@@ -79,7 +79,7 @@ public final class ClusterBackupCommand implements Command {
     }
 
     private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
-        OutputFormat form = OutputFormat.of(invocation);
+        OutputFormat format = OutputFormat.of(invocation);
         ClientOptions cluster =
                 ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -92,7 +92,7 @@ public final class ClusterBackupCommand implements Command {
             ClusterVolumes servers = new ClusterVolumes(cluster.masters(), channels);
             ClusterBackup.Report report =
                     new ClusterBackup(saved, filer, servers, shards, tool::printMessage, invocation::progress).run();
-            invocation.context().out().println(text(form, report));
+            invocation.context().out().println(text(format, report));
             return report.isComplete();
         }
     }
@@ -103,13 +103,13 @@ public final class ClusterBackupCommand implements Command {
         return LocalPath.of(text);
     }
 
-    private static String text(OutputFormat form, ClusterBackup.Report report) {
-        return switch (form) {
+    private static String text(OutputFormat format, ClusterBackup.Report report) {
+        return switch (format) {
             case TEXT ->
-                "saved " + report.names() + " entries and " + report.volumes() + " volumes, copied "
+                "saved " + report.entries() + " entries and " + report.volumes() + " volumes, copied "
                         + report.copiedBytes() + " bytes";
             case JSON ->
-                JsonObject.of(json -> json.put("names", report.names())
+                JsonObject.of(json -> json.put("names", report.entries())
                         .put("volumes", report.volumes())
                         .put("copiedBytes", report.copiedBytes())
                         .put("complete", report.isComplete()));

@@ -72,12 +72,12 @@ final class ClusterRestore {
     boolean run(boolean skipsLost, Consumer<String> log) throws IOException {
         ClusterTopology topology = servers.topology();
         ByteString backup = saved.metadata().digest();
-        Optional<RestoreProgress> earlier = RestoreProgress.load(filer);
-        if (earlier.isPresent() && !earlier.get().backup().equals(backup)) {
+        Optional<RestoreProgress> checkpoint = RestoreProgress.load(filer);
+        if (checkpoint.isPresent() && !checkpoint.get().backup().equals(backup)) {
             throw new IOException("this cluster holds a partial restore of a different backup;"
                     + " resume that restore, or use a new cluster");
         }
-        if (earlier.isEmpty()) requireEmpty(topology);
+        if (checkpoint.isEmpty()) requireEmpty(topology);
         if (saved.rollBack()) log.accept("the last cluster.backup run did not complete; restoring the previous backup");
         saved.metadata().read(record -> {
             entryCount++;
@@ -89,11 +89,11 @@ final class ClusterRestore {
                     + " files");
             return false;
         }
-        if (earlier.isPresent()) log.accept("resuming a partial restore of this backup");
+        if (checkpoint.isPresent()) log.accept("resuming a partial restore of this backup");
         // Refresh the topology, because reading the metadata can take a while: the cluster may now be in use, or more
         // volumes from an earlier run may have registered.
         ClusterTopology now = servers.topology();
-        if (earlier.isEmpty()) {
+        if (checkpoint.isEmpty()) {
             requireEmpty(now);
             RestoreProgress.store(filer, backup, 0);
         }
@@ -101,7 +101,7 @@ final class ClusterRestore {
         lost = 0;
         try (Progress progress =
                 context.progress().start("restoring metadata", "entries", false).withTotal(entryCount, 0)) {
-            createEntries(backup, earlier, skipsLost, progress);
+            createEntries(backup, checkpoint, skipsLost, progress);
         }
         context.out()
                 .println("restored " + restored + " entries and " + volumes + " volumes"
@@ -114,14 +114,15 @@ final class ClusterRestore {
 
     /** Creates the entries that an earlier run has not already created. */
     private void createEntries(
-            ByteString backup, Optional<RestoreProgress> earlier, boolean skipsLost, Progress progress)
+            ByteString backup, Optional<RestoreProgress> checkpoint, boolean skipsLost, Progress progress)
             throws IOException {
-        long done = earlier.map(RestoreProgress::entries).orElse(0L);
-        Set<String> touched = earlier.isPresent() ? earlier.get().touched(saved.metadata(), filer) : Set.of();
+        long done = checkpoint.map(RestoreProgress::entries).orElse(0L);
+        Set<String> touched =
+                checkpoint.isPresent() ? checkpoint.get().modifiedPaths(saved.metadata(), filer) : Set.of();
         long[] number = new long[1];
         saved.metadata().read(record -> {
             long index = number[0]++;
-            progress.counted(index);
+            progress.setItemsDone(index);
             boolean isDone = index < done || touched.contains(path(record));
             if (isDone) {
                 restored++;
@@ -130,7 +131,7 @@ final class ClusterRestore {
             // Unless lost files are being skipped, do not checkpoint past one, so that the next run reports it again.
             boolean isCheckpoint = index % RestoreProgress.CHECKPOINT_INTERVAL == 0 && index > done;
             if (isCheckpoint && (lost == 0 || skipsLost)) RestoreProgress.store(filer, backup, index);
-            create(record, earlier.isPresent());
+            create(record, checkpoint.isPresent());
         });
     }
 
@@ -157,13 +158,13 @@ final class ClusterRestore {
             if (holders == null) missing.add(volume);
             else requireSent(volume.name().id(), holders.getFirst());
         }
-        List<TargetDisk> places = ClusterVolumes.targetDisks(topology, missing.size());
+        List<TargetDisk> targets = ClusterVolumes.targetDisks(topology, missing.size());
         long bytes = 0;
         for (VolumeFiles volume : missing) bytes += upload.bytes(volume);
         try (Progress progress =
                 context.progress().start("uploading volumes", "volumes", false).withTotal(missing.size(), bytes)) {
             for (int i = 0; i < missing.size(); i++) {
-                send(missing.get(i), places.get(i), progress);
+                send(missing.get(i), targets.get(i), progress);
                 progress.add(1, 0);
                 if (i == 0) awaitVolumes(missing.subList(0, 1));
             }
@@ -172,27 +173,27 @@ final class ClusterRestore {
         return volumes.size();
     }
 
-    private void send(VolumeFiles files, TargetDisk place, Progress progress) throws IOException {
+    private void send(VolumeFiles files, TargetDisk target, Progress progress) throws IOException {
         try {
-            upload.send(files, place, bytes -> progress.add(0, bytes));
+            upload.send(files, target, bytes -> progress.add(0, bytes));
         } catch (IOException failure) {
             // An earlier run may have uploaded this volume just before exiting, without the master having registered it
             // yet.
-            if (!isOn(place.server(), files.name().id(), failure)) throw failure;
+            if (!isOn(target.server(), files.name().id(), failure)) throw failure;
         }
     }
 
     private boolean isOn(ServerAddress server, VolumeId volume, IOException failure) {
         try {
-            return saved.volumes().isOn(server, volume);
-        } catch (IOException unknown) {
-            failure.addSuppressed(unknown);
+            return saved.volumes().isHostedOn(server, volume);
+        } catch (IOException e) {
+            failure.addSuppressed(e);
             return false;
         }
     }
 
     private void requireSent(VolumeId volume, ServerAddress holder) throws IOException {
-        if (saved.volumes().isOn(holder, volume)) return;
+        if (saved.volumes().isHostedOn(holder, volume)) return;
         throw new IOException("volume " + volume + " on " + holder
                 + " does not match the backup: the cluster was used before the restore completed;"
                 + " restore into a new cluster");
@@ -235,11 +236,12 @@ final class ClusterRestore {
         long start = context.ticker().nanos();
         while (!ClusterVolumes.holders(servers.topology()).keySet().containsAll(expected)) {
             if (context.ticker().since(start).compareTo(REGISTRATION_TIMEOUT) > 0) {
-                throw new IOException("timed out after " + REGISTRATION_TIMEOUT.toMinutes() + " minutes waiting for the restored volumes to register with the master");
+                throw new IOException("timed out after " + REGISTRATION_TIMEOUT.toMinutes()
+                        + " minutes waiting for the restored volumes to register with the master");
             }
             try {
                 context.ticker().sleep(POLL_INTERVAL);
-            } catch (InterruptedException stopped) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("interrupted before the metadata was restored");
             }

@@ -55,8 +55,8 @@ final class ClusterVolumes {
                                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                                 .volumeList(VolumeListRequest.getDefaultInstance()),
                         VolumeFilter.OFF);
-            } catch (StatusRuntimeException failed) {
-                problem = notResponding(master, failed);
+            } catch (StatusRuntimeException e) {
+                problem = notResponding(master, e);
             }
         }
         throw new IOException("failed to list volumes: " + problem);
@@ -77,9 +77,9 @@ final class ClusterVolumes {
                         .watchLeader(WatchLeaderRequest.getDefaultInstance())
                         .next()
                         .getClusterId();
-            } catch (StatusRuntimeException failed) {
-                if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return "";
-                problem = notResponding(master, failed);
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return "";
+                problem = notResponding(master, e);
             } finally {
                 call.detach(before);
                 call.cancel(null);
@@ -110,8 +110,8 @@ final class ClusterVolumes {
                         .filter(found -> SeaweedErrors.isUnknownVolume(found.getError()))
                         .map(found -> Long.valueOf(found.getVolumeOrFileId()))
                         .collect(Collectors.toSet());
-            } catch (StatusRuntimeException failed) {
-                problem = notResponding(master, failed);
+            } catch (StatusRuntimeException e) {
+                problem = notResponding(master, e);
             }
         }
         throw new IOException("failed to determine which volumes were deleted: " + problem);

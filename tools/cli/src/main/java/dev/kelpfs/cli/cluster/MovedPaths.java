@@ -91,21 +91,21 @@ final class MovedPaths {
      * @param oldPaths the paths of the files at an earlier time
      * @param nanos that time, as reported by {@link FilerClient#latestChangeNanos}
      */
-    static NavigableSet<String> currentPaths(NavigableSet<String> gone, long nanos, FilerClient filer)
+    static NavigableSet<String> currentPaths(NavigableSet<String> oldPaths, long nanos, FilerClient filer)
             throws IOException {
         NavigableSet<String> present = new TreeSet<>();
-        if (gone.isEmpty()) return present;
+        if (oldPaths.isEmpty()) return present;
         PastChanges.visit(filer, nanos, change -> {
             if (!change.isRename()) return;
             String from = change.paths().getFirst();
             String to = change.paths().getLast();
-            if (present.remove(from) || gone.contains(from)) present.add(to);
+            if (present.remove(from) || oldPaths.contains(from)) present.add(to);
             if (!change.isDirectory()) return;
             // '0' follows '/' in ASCII, so this range covers exactly the subtree.
             List<String> moved = List.copyOf(present.subSet(from + "/", from + "0"));
             moved.forEach(present::remove);
             moved.forEach(path -> present.add(to + path.substring(from.length())));
-            gone.subSet(from + "/", from + "0").forEach(path -> present.add(to + path.substring(from.length())));
+            oldPaths.subSet(from + "/", from + "0").forEach(path -> present.add(to + path.substring(from.length())));
         });
         return present;
     }

@@ -53,7 +53,7 @@ record RestoreProgress(ByteString backup, long entries, long changeNanos) {
      * Returns the paths that were restored after the checkpoint and have since been modified, renamed or deleted by a
      * client.
      */
-    Set<String> touched(SavedMetadata saved, FilerClient filer) throws IOException {
+    Set<String> modifiedPaths(SavedMetadata saved, FilerClient filer) throws IOException {
         Map<String, Entry> next = new HashMap<>();
         long[] number = new long[1];
         saved.read(record -> {
@@ -62,7 +62,7 @@ record RestoreProgress(ByteString backup, long entries, long changeNanos) {
             }
             number[0]++;
         });
-        Set<String> touched = new HashSet<>();
+        Set<String> modifiedPaths = new HashSet<>();
         PastChanges.visit(filer, changeNanos, change -> {
             if (change.before().isEmpty()) return;
             String path = change.before().get().path();
@@ -72,9 +72,9 @@ record RestoreProgress(ByteString backup, long entries, long changeNanos) {
                     || !hasSameData(before, change.after().get().entry());
             // Require matching data: otherwise the change removed an unrelated entry at that path, not one that was
             // restored.
-            if (isReplaced && next.containsKey(path) && hasSameData(before, next.get(path))) touched.add(path);
+            if (isReplaced && next.containsKey(path) && hasSameData(before, next.get(path))) modifiedPaths.add(path);
         });
-        return touched;
+        return modifiedPaths;
     }
 
     private static boolean hasSameData(Entry one, Entry other) {

@@ -34,7 +34,7 @@ final class SavedMetadata {
 
     private static final int MAX_LOST = 100;
     /** Maximum number of missing paths to buffer before checking the change log for renames. */
-    private static final int MAX_GONE = 1_000_000;
+    private static final int MAX_MISSING_PATHS = 1_000_000;
     /**
      * Maximum number of rounds for resolving renames during a backup. The limit can be high because later rounds take
      * only a few milliseconds each.
@@ -194,7 +194,7 @@ final class SavedMetadata {
                             entry,
                             chunk -> ChunkIds.of(chunk)
                                     .ifPresent(id -> used.add(id.volume().value())));
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             // The manifest is missing, or its volume is offline. Both cases are detected when the volumes are saved.
         }
     }
@@ -222,7 +222,7 @@ final class SavedMetadata {
         long[] outdated = new long[1];
         MetadataFile.read(stagedFile(), record -> outdated[0] += isOutdated(record.getEntry(), saved) ? 1 : 0);
         if (outdated[0] == 0) return revision;
-        NavigableSet<String> gone = new TreeSet<>();
+        NavigableSet<String> missingPaths = new TreeSet<>();
         NavigableSet<String> moved = new TreeSet<>();
         MetadataFile.write(
                 stagedFile(),
@@ -235,10 +235,10 @@ final class SavedMetadata {
                             EntryWalk.join(record.getDir(), record.getEntry().getName());
                     Optional<Entry> now = filer.find(path);
                     if (now.isEmpty()) {
-                        gone.add(path);
-                        if (gone.size() == MAX_GONE) {
-                            moved.addAll(MovedPaths.currentPaths(gone, startNanos, filer));
-                            gone.clear();
+                        missingPaths.add(path);
+                        if (missingPaths.size() == MAX_MISSING_PATHS) {
+                            moved.addAll(MovedPaths.currentPaths(missingPaths, startNanos, filer));
+                            missingPaths.clear();
                         }
                         return;
                     }
@@ -249,7 +249,7 @@ final class SavedMetadata {
                         revision.lost.add(path);
                     }
                 }));
-        moved.addAll(MovedPaths.currentPaths(gone, startNanos, filer));
+        moved.addAll(MovedPaths.currentPaths(missingPaths, startNanos, filer));
         addMoved(moved, filer, revision);
         return revision;
     }

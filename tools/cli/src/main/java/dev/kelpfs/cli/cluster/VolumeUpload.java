@@ -31,7 +31,7 @@ import java.util.function.LongConsumer;
 
 /** Uploads a volume's files to a server, which starts serving the volume once all have arrived. */
 final class VolumeUpload {
-    private static final int PIECE_BYTES = 1 << 20;
+    private static final int MESSAGE_BYTES = 1 << 20;
     private static final int MAX_HOURS = 24;
     private static final int IDLE_TIMEOUT_MINUTES = 5;
 
@@ -79,8 +79,8 @@ final class VolumeUpload {
                             .setFromStaged(true)
                             .setDiskType(target.diskType())
                             .build());
-        } catch (StatusRuntimeException rejected) {
-            throw rejected(files, target, GrpcStatusText.of(rejected.getStatus()));
+        } catch (StatusRuntimeException e) {
+            throw rejected(files, target, GrpcStatusText.of(e.getStatus()));
         }
     }
 
@@ -106,7 +106,7 @@ final class VolumeUpload {
                             .setDiskType(target.diskType()))
                     .build());
             for (long sent = 0; sent < size; ) {
-                ByteBuffer piece = ByteBuffer.allocate((int) Math.min(PIECE_BYTES, size - sent));
+                ByteBuffer piece = ByteBuffer.allocate((int) Math.min(MESSAGE_BYTES, size - sent));
                 while (piece.hasRemaining()) {
                     if (file.read(piece, sent + piece.position()) <= 0)
                         throw new IOException(path + " was truncated during the upload");
@@ -119,9 +119,9 @@ final class VolumeUpload {
             }
             ReceiveFileResponse response = call.end();
             if (!response.getError().isEmpty()) throw rejected(files, target, response.getError());
-        } catch (ExecutionException | TimeoutException failed) {
-            throw rejected(files, target, String.valueOf(failed.getMessage()));
-        } catch (InterruptedException stopped) {
+        } catch (ExecutionException | TimeoutException e) {
+            throw rejected(files, target, String.valueOf(e.getMessage()));
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while uploading " + path);
         } finally {

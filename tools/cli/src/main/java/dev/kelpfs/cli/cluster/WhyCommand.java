@@ -99,10 +99,10 @@ public final class WhyCommand implements Command {
         try {
             target = isRequest ? EntryPath.ROOT : WhyPage.path(path);
             tls = ClusterAccess.tls(invocation, tool::printMessage);
-        } catch (EntryPathException invalid) {
-            throw new InvalidArgumentsException("-path: " + invalid.getMessage());
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
+        } catch (EntryPathException e) {
+            throw new InvalidArgumentsException("-path: " + e.getMessage());
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
         }
         // Probe the filer first to fail fast; connecting the file tree below has a longer timeout.
         FilerAccess.connect(invocation, tool, "filer").close();
@@ -120,11 +120,11 @@ public final class WhyCommand implements Command {
                     invocation.context().random().get());
             WriteChecks checks = new WriteChecks(files, () -> users, masters);
             if (!isRequest) return checks.of(target, invocation.flags().text("user"));
-            RejectedRequest refused = checks.rejected(path)
+            RejectedRequest rejected = checks.rejected(path)
                     .orElseThrow(() -> new IOException(
                             "no rejected request with id " + path + " found; S3 gateways keep them for one hour"));
-            tool.printMessage(refused.text() + ", at " + refused.time() + ". Current state:");
-            return checks.of(refused);
+            tool.printMessage(rejected.text() + ", at " + rejected.time() + ". Current state:");
+            return checks.of(rejected);
         }
     }
 

@@ -20,11 +20,11 @@ public final class FlagWarnings {
         for (Flag flag : flags.changed()) {
             switch (flag.support()) {
                 case FeatureStatus.Supported _ -> {}
-                case FeatureStatus.Ignored(var what) ->
-                    notices.add("-" + flag.name() + " has no effect yet: this release has no " + what);
-                case FeatureStatus.Unneeded(var why) -> notices.add("-" + flag.name() + " has no effect: " + why);
-                case FeatureStatus.Rejected(var what) ->
-                    throw new StartException("-" + flag.name() + " is set, but this release has no " + what
+                case FeatureStatus.Ignored(var feature) ->
+                    notices.add("-" + flag.name() + " has no effect yet: this release has no " + feature);
+                case FeatureStatus.Unneeded(var reason) -> notices.add("-" + flag.name() + " has no effect: " + reason);
+                case FeatureStatus.Rejected(var feature) ->
+                    throw new StartException("-" + flag.name() + " is set, but this release has no " + feature
                             + "; refusing to start without it");
             }
         }

@@ -23,6 +23,6 @@ public record Invocation(FlagValues global, FlagValues flags, List<String> argum
      */
     public Progress progress(String task, String unit) {
         return context.progress()
-                .start(task, unit, flags.isGiven("o") && flags.text("o").equals("json"));
+                .start(task, unit, flags.isExplicitlySet("o") && flags.text("o").equals("json"));
     }
 }

@@ -24,7 +24,7 @@ public final class ConfigurationFiles {
                         .equals(Path.of("").toAbsolutePath());
         return new ConfigurationLoader(
                 ConfigurationDirectory.of(configDirectory, process.home()),
-                isWorkingDirectoryImplicit ? unshared(process.files()) : process.files(),
+                isWorkingDirectoryImplicit ? rejectingWorldWritable(process.files()) : process.files(),
                 process.environment(),
                 ConfigurationKeys.ALL);
     }
@@ -33,7 +33,7 @@ public final class ConfigurationFiles {
      * Wraps a reader to reject configuration files in a world-writable working directory such as {@code /tmp}, where
      * any user could have planted them.
      */
-    private static TextFileReader unshared(TextFileReader files) {
+    private static TextFileReader rejectingWorldWritable(TextFileReader files) {
         return file -> {
             Optional<String> text = files.read(file);
             boolean isInWorkingDirectory = Path.of(".").equals(file.getParent());

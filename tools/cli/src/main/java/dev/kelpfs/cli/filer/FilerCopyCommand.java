@@ -128,8 +128,8 @@ public final class FilerCopyCommand implements Command {
     private static DataAccess access(String text) throws InvalidArgumentsException {
         try {
             return DataAccess.parse(text);
-        } catch (IllegalArgumentException unknown) {
-            throw new InvalidArgumentsException("-volumeServerAccess " + unknown.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-volumeServerAccess " + e.getMessage());
         }
     }
 }

@@ -110,7 +110,7 @@ public final class FilerMetaTailCommand implements Command {
                 if (invocation.context().out().checkError()) return false;
                 invocation.context().ticker().sleep(RECONNECT_BACKOFF);
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -149,8 +149,8 @@ public final class FilerMetaTailCommand implements Command {
                 return matches(matcher, isPath, change.getDirectory(), from)
                         || matches(matcher, isPath, parent.isEmpty() ? change.getDirectory() : parent, to);
             };
-        } catch (PatternSyntaxException invalid) {
-            throw new InvalidArgumentsException("-pattern is not a valid glob such as *.jpg: " + invalid.getMessage());
+        } catch (PatternSyntaxException e) {
+            throw new InvalidArgumentsException("-pattern is not a valid glob such as *.jpg: " + e.getMessage());
         }
     }
 

@@ -35,7 +35,7 @@ record FilerUrl(ServerAddress filer, String path) {
             boolean hasPort = authority.indexOf(':', authority.indexOf(']') + 1) >= 0;
             ServerAddress filer = ServerAddress.parse(hasPort ? authority : authority + ":" + DEFAULT_PORT);
             return new FilerUrl(filer, uri.getPath().isEmpty() ? "/" : uri.getPath());
-        } catch (URISyntaxException | IllegalArgumentException malformed) {
+        } catch (URISyntaxException | IllegalArgumentException e) {
             throw invalid(text);
         }
     }

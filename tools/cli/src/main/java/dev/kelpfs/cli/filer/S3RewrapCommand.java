@@ -17,7 +17,7 @@ import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.RemoteFileTree;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.s3.encryption.Rewrapping;
+import dev.kelpfs.s3.encryption.RewrapJob;
 import dev.kelpfs.s3.kms.KeyManagement;
 import dev.kelpfs.s3.kms.KmsSettings;
 import dev.kelpfs.s3.protocol.S3Exception;
@@ -90,8 +90,8 @@ public final class S3RewrapCommand implements Command {
                             invocation.context().files())
                     .orElseThrow(() -> new InvalidArgumentsException(
                             "no KMS is configured under [kms.providers] in security.toml"));
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
         }
         try (RemoteFileTree files =
                         RemoteFileTree.connect(FilerClientOptions.of(filers).withTls(tls), id -> "");
@@ -99,7 +99,7 @@ public final class S3RewrapCommand implements Command {
                         KeyManagement.start(settings, invocation.context().ticker())) {
             String bucket = invocation.flags().text("bucket");
             EntryPath directory = bucket.isEmpty() ? files.buckets() : bucket(files, bucket);
-            Rewrapping run = new Rewrapping(
+            RewrapJob run = new RewrapJob(
                     new S3FileTree(files),
                     service,
                     (path, problem) -> tool.printMessage("failed to rewrap " + path + ": " + problem));

@@ -67,8 +67,8 @@ final class TreeCopy {
         String pattern = invocation.flags().text("include");
         try {
             this.included = FileSystems.getDefault().getPathMatcher("glob:" + (pattern.isEmpty() ? "*" : pattern));
-        } catch (PatternSyntaxException invalid) {
-            throw new InvalidArgumentsException("-include is not a valid glob such as *.jpg: " + invalid.getMessage());
+        } catch (PatternSyntaxException e) {
+            throw new InvalidArgumentsException("-include is not a valid glob such as *.jpg: " + e.getMessage());
         }
     }
 
@@ -122,7 +122,7 @@ final class TreeCopy {
                             }
                         });
             }
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             // Unreadable files are reported when they are copied; here, just leave the progress total unknown.
             return;
         }
@@ -196,7 +196,7 @@ final class TreeCopy {
     private void createDirectory(String path, FuseAttributes attributes) throws IOException {
         if (filer.find(path).map(Entry::getIsDirectory).orElse(false)) return;
         int slash = path.lastIndexOf('/');
-        FuseAttributes all = attributes.toBuilder()
+        FuseAttributes entryAttributes = attributes.toBuilder()
                 .setFileMode(attributes.getFileMode() | EntryMode.DIRECTORY)
                 .build();
         filer.create(CreateEntryRequest.newBuilder()
@@ -204,7 +204,7 @@ final class TreeCopy {
                 .setEntry(Entry.newBuilder()
                         .setName(path.substring(slash + 1))
                         .setIsDirectory(true)
-                        .setAttributes(all))
+                        .setAttributes(entryAttributes))
                 .build());
     }
 
@@ -219,12 +219,18 @@ final class TreeCopy {
                 return;
             }
         }
-        String guess = URLConnection.guessContentTypeFromName(file.getFileName().toString());
-        FuseAttributes.Builder all = attributes(file, attributes).toBuilder()
+        String mimeType =
+                URLConnection.guessContentTypeFromName(file.getFileName().toString());
+        FuseAttributes.Builder entryAttributes = attributes(file, attributes).toBuilder()
                 .setTtlSec((int) placement.ttl().duration().toSeconds());
-        if (guess != null) all.setMime(guess);
+        if (mimeType != null) entryAttributes.setMime(mimeType);
         try (InputStream in = progress.reading(new BufferedInputStream(Files.newInputStream(file)))) {
-            filer.data().store(path, in, Entry.newBuilder().setAttributes(all).build(), placement);
+            filer.data()
+                    .store(
+                            path,
+                            in,
+                            Entry.newBuilder().setAttributes(entryAttributes).build(),
+                            placement);
         }
         copied.incrementAndGet();
         if (invocation.flags().isOn("verbose")) invocation.context().out().println(file + " => " + path);

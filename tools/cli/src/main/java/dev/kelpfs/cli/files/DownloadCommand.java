@@ -82,7 +82,7 @@ public final class DownloadCommand implements Command {
             tool.printMessage("nothing to do; specify file ids such as 3,01637037d6");
             return true;
         }
-        boolean usesAlias = flags.isGiven("server") && !flags.isGiven("master");
+        boolean usesAlias = flags.isExplicitlySet("server") && !flags.isExplicitlySet("master");
         String masters = flags.text(usesAlias ? "server" : "master");
         Path directory = LocalPath.of(flags.text("dir"));
         Files.createDirectories(directory);
@@ -93,8 +93,8 @@ public final class DownloadCommand implements Command {
             for (String id : invocation.arguments()) {
                 try {
                     fetch(invocation, kelp, id, directory, written);
-                } catch (IOException | IllegalArgumentException failed) {
-                    invocation.context().out().println("Download Error:  " + id + " " + failed.getMessage());
+                } catch (IOException | IllegalArgumentException e) {
+                    invocation.context().out().println("Download Error:  " + id + " " + e.getMessage());
                     allSucceeded = false;
                 }
             }
@@ -113,7 +113,7 @@ public final class DownloadCommand implements Command {
             long total = content.bytes().orElse(0);
             try (Progress progress =
                     invocation.progress("downloading " + id, "").withTotal(0, total)) {
-                DownloadedFile.write(content, target, progress::reached);
+                DownloadedFile.write(content, target, progress::setBytesDone);
             }
         }
     }

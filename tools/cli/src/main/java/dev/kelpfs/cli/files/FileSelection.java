@@ -26,8 +26,8 @@ final class FileSelection {
         PathMatcher namePattern;
         try {
             namePattern = FileSystems.getDefault().getPathMatcher("glob:" + (include.isEmpty() ? "*" : include));
-        } catch (PatternSyntaxException invalid) {
-            throw new InvalidArgumentsException("-include is not a valid glob such as *.jpg: " + invalid.getMessage());
+        } catch (PatternSyntaxException e) {
+            throw new InvalidArgumentsException("-include is not a valid glob such as *.jpg: " + e.getMessage());
         }
         try (Stream<Path> paths = Files.walk(directory)) {
             return paths.filter(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))

@@ -163,8 +163,8 @@ public final class UploadCommand implements Command {
         private UploadResult uploadRegularFile(Path file, Path directory, Progress progress) throws IOException {
             try {
                 EscapingSymlinks.reject(file, directory);
-            } catch (IOException rejected) {
-                return rejected(file, String.valueOf(rejected.getMessage()));
+            } catch (IOException e) {
+                return rejected(file, String.valueOf(e.getMessage()));
             }
             return uploadOne(file.toString(), kelp.assign(placement, 1), progress);
         }
@@ -195,9 +195,9 @@ public final class UploadCommand implements Command {
                         stored(name, displayName, assignment, file.watchedBy(bytes -> progress.add(0, bytes)));
                 progress.add(1, 0);
                 return result;
-            } catch (KelpException failed) {
-                tool.printMessage("failed to upload " + name + ": " + failed.getMessage());
-                return UploadResult.failed(displayName, String.valueOf(failed.getMessage()));
+            } catch (KelpException e) {
+                tool.printMessage("failed to upload " + name + ": " + e.getMessage());
+                return UploadResult.failed(displayName, String.valueOf(e.getMessage()));
             }
         }
 
@@ -206,11 +206,11 @@ public final class UploadCommand implements Command {
             try {
                 StoredFile stored = kelp.upload(assignment, file);
                 return UploadResult.stored(displayName, stored.url(), assignment.path(), stored.bytes());
-            } catch (KelpException failed) {
-                boolean rejected = failed.httpStatus().orElse(SERVER_ERRORS) < SERVER_ERRORS;
-                if (rejected || name.equals(STDIN)) throw failed;
+            } catch (KelpException e) {
+                boolean rejected = e.httpStatus().orElse(SERVER_ERRORS) < SERVER_ERRORS;
+                if (rejected || name.equals(STDIN)) throw e;
                 StoredFile retried = kelp.put(file, placement);
-                if (failed.httpStatus().isPresent()) discard(assignment);
+                if (e.httpStatus().isPresent()) discard(assignment);
                 return UploadResult.stored(
                         displayName, retried.url(), retried.id().toString(), retried.bytes());
             }
@@ -223,8 +223,8 @@ public final class UploadCommand implements Command {
         private void discard(Assignment assignment) {
             try {
                 kelp.delete(assignment.id());
-            } catch (KelpException unreachable) {
-                LOG.debug("{} may have been partially stored: {}", assignment.id(), unreachable.getMessage());
+            } catch (KelpException e) {
+                LOG.debug("{} may have been partially stored: {}", assignment.id(), e.getMessage());
             }
         }
 

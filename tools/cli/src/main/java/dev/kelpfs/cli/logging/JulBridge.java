@@ -12,7 +12,7 @@ import org.slf4j.spi.LocationAwareLogger;
 final class JulBridge extends Handler {
     private static final String CALLER_BOUNDARY = java.util.logging.Logger.class.getName();
 
-    private final SimpleFormatter texts = new SimpleFormatter();
+    private final SimpleFormatter formatter = new SimpleFormatter();
 
     private JulBridge() {}
 
@@ -32,7 +32,8 @@ final class JulBridge extends Handler {
     public void publish(LogRecord record) {
         String name = record.getLoggerName() == null ? "java" : record.getLoggerName();
         if (LoggerFactory.getLogger(name) instanceof LocationAwareLogger logger) {
-            logger.log(null, CALLER_BOUNDARY, levelOf(record), texts.formatMessage(record), null, record.getThrown());
+            logger.log(
+                    null, CALLER_BOUNDARY, levelOf(record), formatter.formatMessage(record), null, record.getThrown());
         }
     }
 

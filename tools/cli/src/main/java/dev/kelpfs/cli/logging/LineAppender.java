@@ -60,9 +60,9 @@ final class LineAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
         try {
             target.write(severity, line, event.getInstant());
             return true;
-        } catch (IOException failed) {
+        } catch (IOException e) {
             filesFailed = true;
-            err.println("failed to write log files; logging only to stderr from now on: " + failed.getMessage());
+            err.println("failed to write log files; logging only to stderr from now on: " + e.getMessage());
             return false;
         }
     }

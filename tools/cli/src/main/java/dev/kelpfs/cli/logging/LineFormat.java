@@ -21,12 +21,12 @@ final class LineFormat {
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.nnnnnnnnn'Z'");
 
     private final boolean json;
-    private final boolean stacks;
+    private final boolean stackTraces;
     private final ZoneId zone;
 
-    LineFormat(boolean json, boolean stacks, ZoneId zone) {
+    LineFormat(boolean json, boolean stackTraces, ZoneId zone) {
         this.json = json;
-        this.stacks = stacks;
+        this.stackTraces = stackTraces;
         this.zone = zone;
     }
 
@@ -57,7 +57,7 @@ final class LineFormat {
 
     private String exceptionText(IThrowableProxy thrown) {
         if (thrown == null) return "";
-        if (stacks || isBug(thrown))
+        if (stackTraces || isBug(thrown))
             return "\n" + ThrowableProxyUtil.asString(thrown).stripTrailing();
         StringBuilder chain = new StringBuilder();
         for (IThrowableProxy at = thrown; at != null; at = at.getCause()) {

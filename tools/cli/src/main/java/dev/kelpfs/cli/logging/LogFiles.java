@@ -31,7 +31,7 @@ final class LogFiles {
     /** Rotation thresholds and the number of files to retain. */
     record Rotation(long maxBytes, Duration maxAge, int maxFiles) {}
 
-    private record Open(OutputStream out, Instant since, long[] bytes) {}
+    private record OpenFile(OutputStream out, Instant since, long[] bytes) {}
 
     /** A file name, with a sequence number that distinguishes files created in the same second. */
     private record Name(String text, int number) {}
@@ -40,7 +40,7 @@ final class LogFiles {
     private final Writer writer;
     private final Rotation rotation;
     private final ZoneId zone;
-    private final Map<Severity, Open> open = new EnumMap<>(Severity.class);
+    private final Map<Severity, OpenFile> open = new EnumMap<>(Severity.class);
     private final Map<Severity, Name> names = new EnumMap<>(Severity.class);
 
     LogFiles(Path directory, Writer writer, Rotation rotation, ZoneId zone) {
@@ -54,26 +54,26 @@ final class LogFiles {
         byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
         for (Severity target : Severity.values()) {
             if (target.compareTo(severity) > 0) return;
-            Open file = fileOf(target, now);
+            OpenFile file = fileOf(target, now);
             file.out().write(bytes);
             file.bytes()[0] += bytes.length;
         }
     }
 
-    private Open fileOf(Severity severity, Instant now) throws IOException {
-        Open current = open.get(severity);
+    private OpenFile fileOf(Severity severity, Instant now) throws IOException {
+        OpenFile current = open.get(severity);
         if (current != null) {
             boolean old = current.since().plus(rotation.maxAge()).isBefore(now);
             if (!old && current.bytes()[0] < rotation.maxBytes()) return current;
             open.remove(severity);
             current.out().close();
         }
-        Open next = begin(severity, now);
+        OpenFile next = createFile(severity, now);
         open.put(severity, next);
         return next;
     }
 
-    private Open begin(Severity severity, Instant now) throws IOException {
+    private OpenFile createFile(Severity severity, Instant now) throws IOException {
         Files.createDirectories(directory);
         String series = PROGRAM + "." + writer.host() + "." + writer.user() + ".log." + severity + ".";
         Path file = nextFile(severity, series + STAMP.format(now.atZone(zone)) + "." + writer.pid());
@@ -85,8 +85,8 @@ final class LogFiles {
                 .getBytes(StandardCharsets.UTF_8);
         out.write(header);
         link(PROGRAM + "." + severity, file);
-        dropOldest(series);
-        return new Open(out, now, new long[] {header.length});
+        deleteOldest(series);
+        return new OpenFile(out, now, new long[] {header.length});
     }
 
     /**
@@ -105,13 +105,13 @@ final class LogFiles {
         Files.deleteIfExists(link);
         try {
             Files.createSymbolicLink(link, file.getFileName());
-        } catch (IOException | UnsupportedOperationException noLinks) {
+        } catch (IOException | UnsupportedOperationException e) {
             // The file system does not support symlinks. Logging still works without the link to the newest file.
             return;
         }
     }
 
-    private void dropOldest(String series) throws IOException {
+    private void deleteOldest(String series) throws IOException {
         List<Path> files;
         try (Stream<Path> all = Files.list(directory)) {
             files = all.filter(file -> file.getFileName().toString().startsWith(series))

@@ -49,7 +49,7 @@ public record LogSettings(
         String directory = global.text("logdir");
         boolean files = !directory.isEmpty() && !global.isOn("logtostderr");
         return new LogSettings(
-                quiet && !global.isGiven("v") ? WARNINGS_ONLY : Math.clamp(global.integer("v"), 0, 4),
+                quiet && !global.isExplicitlySet("v") ? WARNINGS_ONLY : Math.clamp(global.integer("v"), 0, 4),
                 ModuleVerbosity.parse(global.text("vmodule")),
                 global.isOn("log_json"),
                 files ? Optional.of(LocalPath.of(directory)) : Optional.empty(),

@@ -87,7 +87,7 @@ public final class Logging {
     private static String hostName() {
         try {
             return InetAddress.getLocalHost().getHostName();
-        } catch (UnknownHostException nameless) {
+        } catch (UnknownHostException e) {
             return "localhost";
         }
     }

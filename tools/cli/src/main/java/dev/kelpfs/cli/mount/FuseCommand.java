@@ -129,7 +129,7 @@ public final class FuseCommand implements Command {
                 return false;
             }
             return true;
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -138,11 +138,11 @@ public final class FuseCommand implements Command {
     /** Returns the command that launched this process. */
     private static List<String> launchCommand() throws IOException {
         // Read /proc directly, because Java does not report the arguments of a long command line.
-        List<String> words =
+        List<String> arguments =
                 List.of(Files.readString(Path.of("/proc/self/cmdline")).split("\0"));
-        int name = words.indexOf("fuse");
+        int name = arguments.indexOf("fuse");
         if (name < 1) throw new IOException("cannot determine how this process was launched; use weed mount");
-        return words.subList(0, name);
+        return arguments.subList(0, name);
     }
 
     /** Returns the {@code weed mount} flag for a mount option, or empty if the option is ignored. */

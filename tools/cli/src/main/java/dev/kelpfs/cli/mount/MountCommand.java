@@ -89,13 +89,13 @@ public final class MountCommand implements Command {
                 try {
                     mount.awaitUnmounted();
                     context.signals().stop();
-                } catch (InterruptedException closing) {
+                } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }
             });
             context.signals().awaitStop();
             return true;
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -127,10 +127,10 @@ public final class MountCommand implements Command {
                     .withChunkMemory(DATA_BYTES)
                     .withAccess(MountFlags.access(flags))
                     .withTls(ClusterAccess.tls(invocation, tool::printMessage)));
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("-filer: " + invalid.getMessage());
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-filer: " + e.getMessage());
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 }

@@ -179,23 +179,23 @@ final class MountFlags {
                     .withTtl(Ttl.covering(Math.clamp(flags.integer("ttl"), 0, Integer.MAX_VALUE)))
                     .inDataCenter(flags.text("dataCenter"));
             return flags.text("disk").isEmpty() ? placement : placement.onDisk(flags.text("disk"));
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("invalid placement for new data: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("invalid placement for new data: " + e.getMessage());
         }
     }
 
     private static IdMap ids(FlagValues flags, String flag) throws InvalidArgumentsException {
         try {
             return IdMap.parse(flags.text(flag));
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("-" + flag + ": " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-" + flag + ": " + e.getMessage());
         }
     }
 
     private static int umask(FlagValues flags) throws InvalidArgumentsException {
         try {
             return Integer.parseInt(flags.text("umask"), 8) & PERMISSIONS;
-        } catch (NumberFormatException invalid) {
+        } catch (NumberFormatException e) {
             throw new InvalidArgumentsException(
                     "-umask must be octal, such as 022, got \"" + flags.text("umask") + "\"");
         }
@@ -204,8 +204,8 @@ final class MountFlags {
     static DataAccess access(FlagValues flags) throws InvalidArgumentsException {
         try {
             return DataAccess.parse(flags.text("volumeServerAccess"));
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("-volumeServerAccess " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-volumeServerAccess " + e.getMessage());
         }
     }
 

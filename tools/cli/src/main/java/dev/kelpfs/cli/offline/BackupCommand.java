@@ -91,7 +91,7 @@ public final class BackupCommand implements Command {
     }
 
     private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
-        OutputFormat form = OutputFormat.of(invocation);
+        OutputFormat format = OutputFormat.of(invocation);
         VolumeId id = VolumeFileFlags.volumeId(invocation.flags().integer("volumeId"));
         String collection = VolumeFileFlags.collection(invocation).text();
         Path directory = LocalPath.of(invocation.flags().text("dir"));
@@ -111,11 +111,11 @@ public final class BackupCommand implements Command {
             IOException last = null;
             for (ServerAddress holder : locate(cluster.masters(), id, collection, channels)) {
                 try {
-                    invocation.context().out().println(report(update(invocation, backup, id, holder), form));
+                    invocation.context().out().println(report(update(invocation, backup, id, holder), format));
                     return true;
-                } catch (IOException failed) {
-                    tool.printMessage(String.valueOf(failed.getMessage()));
-                    last = failed;
+                } catch (IOException e) {
+                    tool.printMessage(String.valueOf(e.getMessage()));
+                    last = e;
                 }
             }
             throw new IOException("failed to copy volume " + id + " from any server", last);
@@ -126,7 +126,7 @@ public final class BackupCommand implements Command {
             Invocation invocation, VolumeBackup backup, VolumeId id, ServerAddress holder) throws IOException {
         try (Progress progress = invocation.progress("copying volume " + id, "")) {
             return backup.update(
-                    id, holder, (bytes, all) -> progress.withTotal(0, all).reached(bytes));
+                    id, holder, (bytes, total) -> progress.withTotal(0, total).setBytesDone(bytes));
         }
     }
 
@@ -149,8 +149,8 @@ public final class BackupCommand implements Command {
                             .map(BackupCommand::address)
                             .toList();
                 problem = found.getError().isEmpty() ? "no server has it" : found.getError();
-            } catch (StatusRuntimeException failed) {
-                problem = master + " did not respond: " + GrpcStatusText.of(failed.getStatus());
+            } catch (StatusRuntimeException e) {
+                problem = master + " did not respond: " + GrpcStatusText.of(e.getStatus());
             }
         }
         throw new IOException("volume " + id + " was not found: " + problem);
@@ -160,8 +160,8 @@ public final class BackupCommand implements Command {
         return ServerAddress.parse(location.getUrl(), location.getGrpcPort());
     }
 
-    private static String report(VolumeBackup.Result result, OutputFormat form) {
-        return switch (form) {
+    private static String report(VolumeBackup.Result result, OutputFormat format) {
+        return switch (format) {
             case TEXT ->
                 result.location().dat() + ": " + result.files() + " files, " + result.datBytes() + " bytes, "
                         + result.copiedBytes() + " bytes copied" + (result.complete() ? "" : " (incremental)");

@@ -38,7 +38,7 @@ public final class CompactCommand implements Command {
     private static final Set<String> METHODS = Set.of("data", "index");
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.concat(
-                    VolumeFileFlags.ONE.stream(),
+                    VolumeFileFlags.SINGLE_VOLUME.stream(),
                     Stream.of(
                             Flag.text(
                                     "method",
@@ -100,15 +100,15 @@ public final class CompactCommand implements Command {
     }
 
     private static boolean compact(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
-        OutputFormat form = OutputFormat.of(invocation);
+        OutputFormat format = OutputFormat.of(invocation);
         CompactOptions options = options(invocation);
-        VolumeFiles files = VolumeFileFlags.one(invocation);
+        VolumeFiles files = VolumeFileFlags.singleVolume(invocation);
         try (OfflineDirectory locked = OfflineDirectory.lock(invocation.context(), files.dataDirectory())) {
             Volume volume = VolumeOpener.open(locked.context(), files)
                     .orElseThrow(() -> new IOException(
                             files.dat() + " was an incomplete copy and has been removed; copy it again"));
             try {
-                return compact(invocation, tool, volume, options, form);
+                return compact(invocation, tool, volume, options, format);
             } finally {
                 volume.unmount(true);
             }
@@ -131,10 +131,10 @@ public final class CompactCommand implements Command {
     }
 
     private static boolean compact(
-            Invocation invocation, ToolRun tool, Volume volume, CompactOptions options, OutputFormat form)
+            Invocation invocation, ToolRun tool, Volume volume, CompactOptions options, OutputFormat format)
             throws IOException {
         Vacuum vacuum = new Vacuum(invocation.context().ticker(), Sleeper.sleeping());
-        VolumeStats before = volume.numbers();
+        VolumeStats before = volume.stats();
         List<String> dropped = new ArrayList<>();
         CompactResult result;
         long live = Math.round(before.datBytes() * Math.clamp(1 - before.garbageRatio(), 0.0, 1.0));
@@ -143,7 +143,7 @@ public final class CompactCommand implements Command {
             result = vacuum.compact(volume, options, new CompactObserver() {
                 @Override
                 public void processed(long sourceBytes) {
-                    progress.reached(sourceBytes);
+                    progress.setBytesDone(sourceBytes);
                 }
 
                 @Override
@@ -165,10 +165,10 @@ public final class CompactCommand implements Command {
                 return false;
             }
         }
-        if (!commit && !vacuum.leave(volume))
+        if (!commit && !vacuum.abandon(volume))
             throw new IOException("the compacted files of " + volume + " are missing");
         dropped.forEach(detail -> tool.printMessage("dropped: " + detail));
-        invocation.context().out().println(report(volume, before, compacted, dropped, commit, form));
+        invocation.context().out().println(report(volume, before, compacted, dropped, commit, format));
         return true;
     }
 
@@ -207,9 +207,9 @@ public final class CompactCommand implements Command {
             CompactResult.Compacted compacted,
             List<String> dropped,
             boolean committed,
-            OutputFormat form) {
+            OutputFormat format) {
         VolumeFiles files = volume.files();
-        return switch (form) {
+        return switch (format) {
             case TEXT ->
                 files.name() + ": " + compacted.copied() + " files copied, " + compacted.expired() + " expired and "
                         + compacted.dropped() + " unreadable files dropped; " + before.datBytes() + " -> "

@@ -10,13 +10,13 @@ import java.nio.file.Path;
 
 /** Writes a file as {@code <name>.part}, and renames it to its final name only once it is complete and synced. */
 final class DiskOutput extends OutputStream {
-    private static final int PIECE_BYTES = 1 << 18;
+    private static final int BUFFER_BYTES = 1 << 18;
 
     private final Disk disk;
     private final Path target;
     private final Path part;
     private final DiskFile file;
-    private final ByteBuffer piece = ByteBuffer.allocateDirect(PIECE_BYTES);
+    private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
     private long written;
     private boolean complete;
 
@@ -38,23 +38,23 @@ final class DiskOutput extends OutputStream {
         int at = from;
         int end = from + length;
         while (at < end) {
-            if (!piece.hasRemaining()) flushPiece();
-            int now = Math.min(piece.remaining(), end - at);
-            piece.put(bytes, at, now);
-            at += now;
+            if (!buffer.hasRemaining()) flushBuffer();
+            int count = Math.min(buffer.remaining(), end - at);
+            buffer.put(bytes, at, count);
+            at += count;
         }
     }
 
-    private void flushPiece() throws IOException {
-        int bytes = piece.flip().remaining();
-        if (bytes > 0) file.write(piece, written);
+    private void flushBuffer() throws IOException {
+        int bytes = buffer.flip().remaining();
+        if (bytes > 0) file.write(buffer, written);
         written += bytes;
-        piece.clear();
+        buffer.clear();
     }
 
     /** Syncs the file and renames it to its final name, replacing any existing file. */
     void complete() throws IOException {
-        flushPiece();
+        flushBuffer();
         file.sync();
         file.close();
         disk.rename(part, target);

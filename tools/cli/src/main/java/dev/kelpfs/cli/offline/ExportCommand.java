@@ -31,7 +31,7 @@ public final class ExportCommand implements Command {
     private static final String JSON = "json";
 
     private static final FlagTable FLAGS = FlagTable.of(Stream.concat(
-                    VolumeFileFlags.ONE.stream(),
+                    VolumeFileFlags.SINGLE_VOLUME.stream(),
                     Stream.of(
                             Flag.text(
                                     "o",
@@ -112,7 +112,7 @@ public final class ExportCommand implements Command {
                     "-o must be a .tar file name, - for stdout, or json for a listing, got \"" + target + "\"");
         }
         ExportRun.Selection selection = selection(invocation);
-        VolumeFiles files = VolumeFileFlags.one(invocation);
+        VolumeFiles files = VolumeFileFlags.singleVolume(invocation);
         ProcessContext process = invocation.context();
         if (archive && !template.isUnique()) {
             tool.printMessage("-fileNameFormat contains neither {{.Id}} nor {{.Key}}: files with the same name will"
@@ -123,12 +123,13 @@ public final class ExportCommand implements Command {
                         locked.context().disk(), locked.context().random(), files)) {
             ExportRun run = new ExportRun(process, tool, scan, selection);
             if (!archive) {
-                OutputFormat form = target.equals(JSON) ? OutputFormat.JSON : OutputFormat.TEXT;
-                return run.into(new FileListing(process.out(), form, ZoneId.systemDefault()), false);
+                OutputFormat format = target.equals(JSON) ? OutputFormat.JSON : OutputFormat.TEXT;
+                return run.exportTo(new FileListing(process.out(), format, ZoneId.systemDefault()), false);
             }
-            if (target.equals(STDOUT)) return run.into(new TarExport(new CheckedOutput(process.out()), template), true);
+            if (target.equals(STDOUT))
+                return run.exportTo(new TarExport(new CheckedOutput(process.out()), template), true);
             try (DiskOutput out = new DiskOutput(process.disk().get(), LocalPath.of(target))) {
-                boolean allExported = run.into(new TarExport(out, template), true);
+                boolean allExported = run.exportTo(new TarExport(out, template), true);
                 out.complete();
                 return allExported;
             }
@@ -150,7 +151,7 @@ public final class ExportCommand implements Command {
             return OptionalLong.of(LocalDateTime.parse(text, FileListing.LOCAL_TIME)
                     .atZone(ZoneId.systemDefault())
                     .toEpochSecond());
-        } catch (DateTimeParseException malformed) {
+        } catch (DateTimeParseException e) {
             throw new InvalidArgumentsException(
                     "-newer must be a local time such as 2006-01-02T15:04:05, got \"" + text + "\"");
         }

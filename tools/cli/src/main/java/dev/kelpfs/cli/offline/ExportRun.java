@@ -48,15 +48,15 @@ final class ExportRun {
      * @param isArchive whether contents are exported rather than only listed
      * @return false if any file was unreadable; each one has been reported
      */
-    boolean into(ExportSink sink, boolean isArchive) throws IOException {
+    boolean exportTo(ExportSink sink, boolean isArchive) throws IOException {
         scan.warnings().forEach(tool::printMessage);
         try (Progress progress = context.progress()
                 .start("exporting " + scan.name(), "records", false)
                 .withTotal(scan.rows(), 0)) {
             scan.walk(record -> {
                 scanned++;
-                if (isArchive) progress.counted(scanned);
-                if (record.isLive() || (selection.deleted() && !record.isEmpty())) take(record, sink, isArchive);
+                if (isArchive) progress.setItemsDone(scanned);
+                if (record.isLive() || (selection.deleted() && !record.isEmpty())) export(record, sink, isArchive);
                 return exported < selection.limit();
             });
         }
@@ -70,7 +70,7 @@ final class ExportRun {
         return unreadable == 0;
     }
 
-    private void take(ScannedRecord record, ExportSink sink, boolean isArchive) throws IOException {
+    private void export(ScannedRecord record, ExportSink sink, boolean isArchive) throws IOException {
         try {
             NeedleMetadata metadata = record.metadata();
             if (!selection.matches(metadata)) return;
@@ -81,9 +81,9 @@ final class ExportRun {
                 tool.printMessage(
                         "chunk manifest only: " + scan.name().id() + "," + record.key() + " " + metadata.name());
             }
-        } catch (CorruptRecordException corrupt) {
+        } catch (CorruptRecordException e) {
             unreadable++;
-            tool.printMessage("skipped: " + corrupt.getMessage());
+            tool.printMessage("skipped: " + e.getMessage());
         }
     }
 }

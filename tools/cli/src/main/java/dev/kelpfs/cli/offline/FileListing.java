@@ -20,21 +20,22 @@ final class FileListing implements ExportSink {
     private static final int LINES_PER_ERROR_CHECK = 1000;
 
     private final PrintStream out;
-    private final OutputFormat form;
+    private final OutputFormat format;
     private final ZoneId zone;
     private long lines;
 
-    FileListing(PrintStream out, OutputFormat form, ZoneId zone) {
+    FileListing(PrintStream out, OutputFormat format, ZoneId zone) {
         this.out = out;
-        this.form = form;
+        this.format = format;
         this.zone = zone;
-        if (form == OutputFormat.TEXT) out.println("key\tname\tsize\tgzip\tmime\tmodified\tttl\tdeleted\tstart\tstop");
+        if (format == OutputFormat.TEXT)
+            out.println("key\tname\tsize\tgzip\tmime\tmodified\tttl\tdeleted\tstart\tstop");
     }
 
     @Override
     public void accept(ExportedFile file) throws IOException {
         out.println(
-                switch (form) {
+                switch (format) {
                     case TEXT -> text(file);
                     case JSON -> json(file);
                 });
@@ -48,10 +49,10 @@ final class FileListing implements ExportSink {
         return String.join(
                 "\t",
                 file.id().toString(),
-                cell(metadata.name()),
+                escape(metadata.name()),
                 Integer.toString(metadata.dataBytes()),
                 Boolean.toString(metadata.isCompressed()),
-                cell(metadata.mime()),
+                escape(metadata.mime()),
                 modified(metadata),
                 metadata.ttl().toString(),
                 Boolean.toString(!record.isLive()),
@@ -60,7 +61,7 @@ final class FileListing implements ExportSink {
     }
 
     /** Escapes tabs, line breaks and backslashes in a field of the tab-separated output. */
-    private static String cell(String text) {
+    private static String escape(String text) {
         return text.replace("\\", "\\\\")
                 .replace("\t", "\\t")
                 .replace("\n", "\\n")

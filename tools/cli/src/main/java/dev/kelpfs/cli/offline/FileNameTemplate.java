@@ -15,7 +15,7 @@ final class FileNameTemplate {
     static final String DEFAULT = "{{.Id}}_{{.Name}}{{.Ext}}";
 
     private static final Pattern FIELD = Pattern.compile("\\{\\{-?\\s*\\.([A-Za-z]+)\\s*-?}}");
-    private static final Pattern LEFT_OVER = Pattern.compile("\\{\\{|}}");
+    private static final Pattern UNMATCHED_BRACES = Pattern.compile("\\{\\{|}}");
 
     private enum Field {
         ID,
@@ -63,7 +63,7 @@ final class FileNameTemplate {
     }
 
     private static void addText(List<Part> parts, String text) throws InvalidArgumentsException {
-        if (LEFT_OVER.matcher(text).find()) {
+        if (UNMATCHED_BRACES.matcher(text).find()) {
             throw new InvalidArgumentsException(
                     "-fileNameFormat supports only {{.Id}}, {{.Name}}, {{.Ext}}, {{.Mime}} and {{.Key}}, got \"" + text
                             + "\"");

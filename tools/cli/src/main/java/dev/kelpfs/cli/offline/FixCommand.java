@@ -102,12 +102,12 @@ public final class FixCommand implements Command {
     }
 
     private static boolean fix(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
-        OutputFormat form = OutputFormat.of(invocation);
+        OutputFormat format = OutputFormat.of(invocation);
         if (invocation.arguments().isEmpty()) {
             tool.printMessage("nothing to do; specify .dat files or directories");
             return true;
         }
-        FixReport report = new FixReport(invocation.context().out(), tool, form);
+        FixReport report = new FixReport(invocation.context().out(), tool, format);
         for (Map.Entry<Path, List<VolumeFiles>> directory :
                 selectedVolumes(invocation).entrySet()) {
             try (OfflineDirectory locked = OfflineDirectory.lock(invocation.context(), directory.getKey())) {
@@ -127,14 +127,14 @@ public final class FixCommand implements Command {
             try (Progress progress =
                     invocation.progress("fixing " + files.name(), "").withTotal(0, disk.size(files.dat()))) {
                 result = IndexFix.run(
-                        locked.context().disk(), locked.context().random(), files, options, progress::reached);
+                        locked.context().disk(), locked.context().random(), files, options, progress::setBytesDone);
             }
             switch (result) {
                 case IndexFix.Result.Rebuilt(var findings) -> report.rebuilt(files, findings);
                 case IndexFix.Result.Corrupt(var findings) -> report.corrupt(files, findings);
             }
-        } catch (IOException failed) {
-            report.failed(files, String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            report.failed(files, String.valueOf(e.getMessage()));
         }
     }
 

@@ -14,19 +14,19 @@ import java.util.function.Consumer;
 final class FixReport {
     private final PrintStream out;
     private final ToolRun tool;
-    private final OutputFormat form;
+    private final OutputFormat format;
     private int fixed;
     private int notFixed;
 
-    FixReport(PrintStream out, ToolRun tool, OutputFormat form) {
+    FixReport(PrintStream out, ToolRun tool, OutputFormat format) {
         this.out = out;
         this.tool = tool;
-        this.form = form;
+        this.format = format;
     }
 
     void rebuilt(VolumeFiles files, Findings findings) {
         fixed++;
-        switch (form) {
+        switch (format) {
             case TEXT -> {
                 out.println(
                         files.name() + ": rebuilt index with " + findings.rows() + " rows: " + findings.liveNeedles()
@@ -43,7 +43,7 @@ final class FixReport {
 
     void corrupt(VolumeFiles files, Findings findings) {
         notFixed++;
-        switch (form) {
+        switch (format) {
             case TEXT -> {
                 tool.printMessage(files.name() + " was not fixed: the data file is corrupt, so the index is unchanged;"
                         + " restore the volume from another replica, or pass -ignoreError to index the valid records");
@@ -60,7 +60,7 @@ final class FixReport {
 
     void failed(VolumeFiles files, String reason) {
         notFixed++;
-        switch (form) {
+        switch (format) {
             case TEXT -> tool.printMessage(files.name() + " was not fixed: " + reason);
             case JSON ->
                 json(files, json -> {
@@ -71,7 +71,7 @@ final class FixReport {
     }
 
     void end() {
-        if (form == OutputFormat.TEXT && fixed + notFixed > 1)
+        if (format == OutputFormat.TEXT && fixed + notFixed > 1)
             out.println(fixed + " volumes fixed, " + notFixed + " not fixed");
     }
 

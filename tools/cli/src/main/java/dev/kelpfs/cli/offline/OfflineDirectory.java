@@ -54,10 +54,10 @@ final class OfflineDirectory implements AutoCloseable {
         try {
             StoreEnvironment environment = new StoreEnvironment(disk, process.clock(), process.ticker(), random);
             return DirectoryLock.acquire(environment, directory, Duration.ZERO);
-        } catch (LockHeldException held) {
+        } catch (LockHeldException e) {
             throw new IOException(
-                    held.getMessage() + "; stop the volume server or wait for the other tool to finish, then try again",
-                    held);
+                    e.getMessage() + "; stop the volume server or wait for the other tool to finish, then try again",
+                    e);
         }
     }
 

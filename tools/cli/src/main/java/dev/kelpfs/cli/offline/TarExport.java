@@ -35,10 +35,10 @@ final class TarExport implements ExportSink {
         return file.record().isLive() ? name : "deleted/" + file.record().offset() + "_" + name.replace('/', '_');
     }
 
-    private void write(ByteBuffer piece) throws IOException {
-        while (piece.hasRemaining()) {
-            int bytes = Math.min(scratch.length, piece.remaining());
-            piece.get(scratch, 0, bytes);
+    private void write(ByteBuffer buffer) throws IOException {
+        while (buffer.hasRemaining()) {
+            int bytes = Math.min(scratch.length, buffer.remaining());
+            buffer.get(scratch, 0, bytes);
             tar.write(scratch, 0, bytes);
         }
     }

@@ -40,7 +40,8 @@ final class TarWriter {
      */
     void begin(String name, long bytes, long modified) throws IOException {
         if (remaining != 0)
-            throw new IllegalStateException("cannot start " + name + ": the previous file is " + remaining + " bytes short");
+            throw new IllegalStateException(
+                    "cannot start " + name + ": the previous file is " + remaining + " bytes short");
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         Map<String, String> extended = new LinkedHashMap<>();
         // Non-ASCII names also need a pax header, because the ustar header does not define an encoding for them.

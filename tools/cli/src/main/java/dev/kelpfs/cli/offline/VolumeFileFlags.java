@@ -21,7 +21,7 @@ final class VolumeFileFlags {
             Flag.text("collection", "", "the volume's collection; empty for the default collection");
 
     /** Flags that identify a single volume. */
-    static final List<Flag> ONE = List.of(
+    static final List<Flag> SINGLE_VOLUME = List.of(
             Flag.text("dir", ".", "directory that contains the volume's files"),
             INDEX_DIRECTORY,
             COLLECTION,
@@ -30,7 +30,7 @@ final class VolumeFileFlags {
     private VolumeFileFlags() {}
 
     /** Returns the single volume that the flags identify. */
-    static VolumeFiles one(Invocation invocation) throws InvalidArgumentsException, IOException {
+    static VolumeFiles singleVolume(Invocation invocation) throws InvalidArgumentsException, IOException {
         long id = invocation.flags().integer("volumeId");
         if (id < 1)
             throw new InvalidArgumentsException("-volumeId must be at least 1" + (id == -1 ? "" : ", got " + id));
@@ -44,16 +44,16 @@ final class VolumeFileFlags {
     static CollectionName collection(Invocation invocation) throws InvalidArgumentsException {
         try {
             return new CollectionName(invocation.flags().text(COLLECTION.name()));
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("-collection: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-collection: " + e.getMessage());
         }
     }
 
     static VolumeId volumeId(long id) throws InvalidArgumentsException {
         try {
             return VolumeId.parse(Long.toString(id));
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("-volumeId: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-volumeId: " + e.getMessage());
         }
     }
 

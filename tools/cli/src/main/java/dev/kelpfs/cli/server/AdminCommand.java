@@ -37,7 +37,8 @@ public final class AdminCommand implements ServingCommand {
         flags.add(Flag.text(
                 "s3",
                 "",
-                "S3 gateway for bucket operations, such as http://localhost:8333;" + " if empty, a running weed s3 gateway is used"));
+                "S3 gateway for bucket operations, such as http://localhost:8333;"
+                        + " if empty, a running weed s3 gateway is used"));
         flags.add(Flag.text("filerGroup", "", "filer group").ignored("filer groups in the console"));
         flags.add(AdminFlags.LOGINS.get(0).named("adminUser"));
         flags.add(AdminFlags.LOGINS.get(1).named("adminPassword"));
@@ -124,8 +125,8 @@ public final class AdminCommand implements ServingCommand {
     private static List<ServerAddress> addresses(ScopedFlags flags, String name) throws StartException {
         try {
             return ServerAddress.parseList(flags.text(name));
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-" + name + ": " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-" + name + ": " + e.getMessage(), e);
         }
     }
 }

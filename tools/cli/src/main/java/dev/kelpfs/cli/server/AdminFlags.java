@@ -12,7 +12,10 @@ final class AdminFlags {
             Flag.integer("port", 23646, "console port"),
             Flag.text("ip.bind", "", "listen address; empty uses -ip.bind if given, otherwise localhost only"),
             Flag.integer("port.grpc", 0, "gRPC port for workers").ignored("workers"),
-            Flag.text("dataDir", "", "directory for chart history; defaults to the admin subdirectory of the first data directory"),
+            Flag.text(
+                    "dataDir",
+                    "",
+                    "directory for chart history; defaults to the admin subdirectory of the first data directory"),
             Flag.text(
                     "urlPrefix",
                     "",

@@ -33,9 +33,13 @@ final class AdminSettings {
      * @param advertised this machine's advertised host name
      */
     static ServerSettings server(
-            ScopedFlags flags, String process, String advertised, OptionalInt metrics, SecuritySettings security)
+            ScopedFlags flags,
+            String processBindAddress,
+            String advertised,
+            OptionalInt metrics,
+            SecuritySettings security)
             throws StartException {
-        String bind = flags.text("ip.bind").isEmpty() ? process : flags.text("ip.bind");
+        String bind = flags.text("ip.bind").isEmpty() ? processBindAddress : flags.text("ip.bind");
         Listeners listeners = new Listeners(bind.isEmpty() ? LOCALHOST : bind, flags.port("port"), 0, "", metrics);
         return new ServerSettings(bind.isEmpty() ? LOCALHOST : advertised, listeners, security);
     }
@@ -51,8 +55,8 @@ final class AdminSettings {
         try {
             return new ConsoleConfig.Options(
                     prefix, flags.isOn("readOnly"), login, ProviderLogin.all(configuration, files));
-        } catch (ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 

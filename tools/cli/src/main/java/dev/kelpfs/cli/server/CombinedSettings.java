@@ -102,9 +102,9 @@ final class CombinedSettings {
                 preStop(settings)));
         // Each bucket, collection and TTL needs its own volumes, and the default limit of eight is enough for only one
         // bucket.
-        boolean needsMany = hasFiler(flags);
+        boolean needsManyVolumes = hasFiler(flags);
         return Optional.of(
-                needsMany && !volumeFlags.isGiven("max") ? config.withMaxVolumes(VOLUMES_FOR_BUCKETS) : config);
+                needsManyVolumes && !volumeFlags.isGiven("max") ? config.withMaxVolumes(VOLUMES_FOR_BUCKETS) : config);
     }
 
     /** Returns the filer settings, or empty unless {@code -filer} or a service that needs a filer is enabled. */
@@ -207,8 +207,8 @@ final class CombinedSettings {
      * only master runs in this process, it stops too, so the delay is skipped unless the flag is set explicitly.
      */
     private Duration preStop(VolumeSettings settings) throws StartException {
-        boolean useless = flags.isOn("master") && masters().size() == 1 && !volumeFlags.isGiven("preStopSeconds");
-        return useless ? Duration.ZERO : settings.preStop();
+        boolean skipDelay = flags.isOn("master") && masters().size() == 1 && !volumeFlags.isGiven("preStopSeconds");
+        return skipDelay ? Duration.ZERO : settings.preStop();
     }
 
     /**

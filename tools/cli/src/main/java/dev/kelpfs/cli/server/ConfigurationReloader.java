@@ -29,14 +29,14 @@ final class ConfigurationReloader implements AutoCloseable {
      *     if they are invalid
      * @param reload any other action that the server takes on SIGHUP
      */
-    private record Part(Consumer<SecuritySettings> applySecurity, Runnable reload) {}
+    private record ReloadHooks(Consumer<SecuritySettings> applySecurity, Runnable reload) {}
 
     private final ServerConfiguration configuration;
     private final String whiteList;
     private final PeriodicTask certificates;
     /** Reload hooks of the running servers. */
     @GuardedBy("this")
-    private final List<Part> parts = new ArrayList<>();
+    private final List<ReloadHooks> hooks = new ArrayList<>();
 
     @GuardedBy("this")
     private @Nullable SecuritySettings latest;
@@ -63,19 +63,19 @@ final class ConfigurationReloader implements AutoCloseable {
      * immediately.
      */
     synchronized void add(Consumer<SecuritySettings> applySecurity, Runnable reload) {
-        parts.add(new Part(applySecurity, reload));
+        hooks.add(new ReloadHooks(applySecurity, reload));
         if (latest != null) applySecurity.accept(latest);
     }
 
     /** Reloads the settings. Called on SIGHUP. */
     void run() {
-        List<Part> running;
+        List<ReloadHooks> running;
         synchronized (this) {
             refreshCertificates();
             reloadSecurity();
-            running = List.copyOf(parts);
+            running = List.copyOf(hooks);
         }
-        running.forEach(part -> part.reload().run());
+        running.forEach(hook -> hook.reload().run());
     }
 
     @GuardedBy("this")
@@ -86,11 +86,11 @@ final class ConfigurationReloader implements AutoCloseable {
             SecuritySettings security = SecuritySettings.of(fresh, whiteList);
             // All servers get the same settings, so the first server rejects invalid ones before any server has applied
             // them.
-            parts.forEach(part -> part.applySecurity().accept(security));
+            hooks.forEach(hook -> hook.applySecurity().accept(security));
             latest = security;
             LOG.info("HUP: reloaded white list, signing keys and certificates; other settings require a restart");
-        } catch (ConfigurationException | IllegalArgumentException invalid) {
-            LOG.error("HUP: failed to reload white list and signing keys: {}", invalid.getMessage());
+        } catch (ConfigurationException | IllegalArgumentException e) {
+            LOG.error("HUP: failed to reload white list and signing keys: {}", e.getMessage());
         }
     }
 

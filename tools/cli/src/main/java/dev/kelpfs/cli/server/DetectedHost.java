@@ -20,10 +20,11 @@ public final class DetectedHost {
     public static String find() {
         List<InetAddress> addresses = new ArrayList<>();
         try {
-            for (NetworkInterface each : NetworkInterface.networkInterfaces().toList()) {
-                if (each.isUp()) each.inetAddresses().forEach(addresses::add);
+            for (NetworkInterface networkInterface :
+                    NetworkInterface.networkInterfaces().toList()) {
+                if (networkInterface.isUp()) networkInterface.inetAddresses().forEach(addresses::add);
             }
-        } catch (SocketException unreadable) {
+        } catch (SocketException e) {
             return of(List.of());
         }
         return of(addresses);

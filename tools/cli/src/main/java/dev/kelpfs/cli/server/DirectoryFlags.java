@@ -63,11 +63,11 @@ final class DirectoryFlags {
         Disk disk = context.disk().get();
         try {
             disk.createDirectories(directory);
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw new StartException(
-                    "failed to create directory " + directory + " for " + setting + ": " + reason(failed)
+                    "failed to create directory " + directory + " for " + setting + ": " + reason(e)
                             + "; choose another one, or create it with write permission for this user",
-                    failed);
+                    e);
         }
         if (!disk.isDirectory(directory)) {
             throw new StartException(
@@ -101,9 +101,8 @@ final class DirectoryFlags {
                 String[] columns = line.split(":");
                 if (columns.length > HOME_COLUMN && columns[0].equals(user)) return Path.of(columns[HOME_COLUMN]);
             }
-        } catch (IOException unreadable) {
-            throw new StartException(
-                    "failed to resolve ~" + user + " in " + setting + ": " + reason(unreadable), unreadable);
+        } catch (IOException e) {
+            throw new StartException("failed to resolve ~" + user + " in " + setting + ": " + reason(e), e);
         }
         throw new StartException(setting + " refers to the home directory of unknown user " + user);
     }

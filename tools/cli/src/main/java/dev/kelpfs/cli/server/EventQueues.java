@@ -46,15 +46,15 @@ final class EventQueues implements EventTargets {
         try {
             List<URI> endpoints = endpoints(definition);
             target = new Target(NotificationSettings.openMessages(kind, Configuration.of(variables), files), endpoints);
-        } catch (ConfigurationException invalid) {
-            throw new IOException("invalid target definition: " + invalid.getMessage(), invalid);
+        } catch (ConfigurationException e) {
+            throw new IOException("invalid target definition: " + e.getMessage(), e);
         }
         try {
             target.check();
             return target;
-        } catch (IOException rejected) {
+        } catch (IOException e) {
             target.close();
-            throw rejected;
+            throw e;
         }
     }
 
@@ -69,11 +69,9 @@ final class EventQueues implements EventTargets {
         for (String address : addresses) {
             try {
                 endpoints.add(new URI(address).resolve("/"));
-            } catch (URISyntaxException invalid) {
+            } catch (URISyntaxException e) {
                 throw new ConfigurationException(
-                        "target address is not a valid URL: " + invalid.getReason() + " at position "
-                                + invalid.getIndex(),
-                        invalid);
+                        "target address is not a valid URL: " + e.getReason() + " at position " + e.getIndex(), e);
             }
         }
         return endpoints;
@@ -94,10 +92,10 @@ final class EventQueues implements EventTargets {
             check();
             try {
                 queue.send(key, json);
-            } catch (NotificationQueue.RejectedException rejected) {
-                throw new RejectedException(String.valueOf(rejected.getMessage()));
-            } catch (MessageQueue.GoneException gone) {
-                throw new GoneException(String.valueOf(gone.getMessage()));
+            } catch (NotificationQueue.RejectedException e) {
+                throw new RejectedException(String.valueOf(e.getMessage()));
+            } catch (MessageQueue.GoneException e) {
+                throw new GoneException(String.valueOf(e.getMessage()));
             }
         }
 

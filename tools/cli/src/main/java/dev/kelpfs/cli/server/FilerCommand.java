@@ -164,8 +164,8 @@ public final class FilerCommand implements ServingCommand {
     private static List<ServerAddress> masters(ScopedFlags flags) throws StartException {
         try {
             return ServerAddress.parseList(flags.text("master"));
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-master: " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-master: " + e.getMessage(), e);
         }
     }
 }

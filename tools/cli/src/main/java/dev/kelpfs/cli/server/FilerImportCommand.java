@@ -66,9 +66,9 @@ public final class FilerImportCommand implements Command {
                         LocalPath.of(invocation.flags().text("from")),
                         store,
                         invocation.context().disk().get(),
-                        progress::counted);
+                        progress::setItemsDone);
             }
-            invocation.context().out().println("copied " + copied.names() + " entries to " + store);
+            invocation.context().out().println("copied " + copied.entries() + " entries to " + store);
             if (copied.lost() == 0) return true;
             tool.printMessage(copied.lost()
                     + " files were not copied because their parent directories were never created, so their paths"

@@ -106,9 +106,9 @@ public final class FilerMetaBackupCommand implements Command {
                 report.interrupt();
             }
             return true;
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
-        } catch (InterruptedException stopped) {
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -125,7 +125,7 @@ public final class FilerMetaBackupCommand implements Command {
                 else if (second % REPORT_SECONDS == 0) tool.printMessage(text(status));
                 wasComplete |= isComplete;
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

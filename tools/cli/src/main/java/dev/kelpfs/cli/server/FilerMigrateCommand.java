@@ -142,8 +142,8 @@ public final class FilerMigrateCommand implements Command {
                                     : comparison.different().size() + " of " + comparison.directories()
                                             + " directories differ; run the command again");
             return comparison.different().isEmpty();
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
@@ -151,9 +151,9 @@ public final class FilerMigrateCommand implements Command {
         try {
             while (true) {
                 context.ticker().sleep(POLL_INTERVAL);
-                progress.counted(copy.applied());
+                progress.setItemsDone(copy.applied());
             }
-        } catch (InterruptedException done) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -162,8 +162,8 @@ public final class FilerMigrateCommand implements Command {
     static ServerAddress filer(Invocation invocation) throws InvalidArgumentsException {
         try {
             return ServerAddress.parse(invocation.flags().text("filer"));
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("-filer: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-filer: " + e.getMessage());
         }
     }
 }

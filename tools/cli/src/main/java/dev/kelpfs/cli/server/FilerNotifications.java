@@ -30,8 +30,8 @@ final class FilerNotifications {
         List<NotificationQueue> queues;
         try {
             queues = NotificationSettings.open(configuration);
-        } catch (ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
         if (queues.isEmpty()) return filer;
         return new Component(filer.kind(), filer.role(), filer.factory(), List.of((server, environment) -> {

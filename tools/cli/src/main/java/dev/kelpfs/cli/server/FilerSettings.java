@@ -82,8 +82,8 @@ final class FilerSettings {
             return database.isEmpty()
                     ? config
                     : config.withDatabase(StoreLibraries.choice(database.get(), configuration, context.files()));
-        } catch (IllegalArgumentException | ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (IllegalArgumentException | ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 

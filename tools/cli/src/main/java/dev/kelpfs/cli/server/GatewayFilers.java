@@ -18,8 +18,8 @@ final class GatewayFilers {
         try {
             List<ServerAddress> filers = ServerAddress.parseList(flags.text(FLAG.name()));
             if (!filers.isEmpty()) return filers;
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-filer: " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-filer: " + e.getMessage(), e);
         }
         throw new StartException("-filer is empty; expected the host:port of at least one filer");
     }

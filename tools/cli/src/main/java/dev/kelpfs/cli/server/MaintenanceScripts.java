@@ -97,13 +97,13 @@ final class MaintenanceScripts implements AutoCloseable {
                     .withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .health(HealthRequest.getDefaultInstance())
                     .getLeads();
-        } catch (StatusRuntimeException unknown) {
+        } catch (StatusRuntimeException e) {
             return false;
         }
     }
 
     private void run() throws InterruptedException {
-        PrintStream out = new PrintStream(new LoggedLines(), false, StandardCharsets.UTF_8);
+        PrintStream out = new PrintStream(new LoggingOutputStream(), false, StandardCharsets.UTF_8);
         ShellOptions options = new ShellOptions(List.of(master), Optional.empty(), "", TIMEOUT, tls);
         ShellContext context = new ShellContext(
                 new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)),
@@ -120,21 +120,21 @@ final class MaintenanceScripts implements AutoCloseable {
         try {
             boolean done = new Shell(options, context, channels).run();
             if (!done) LOG.warn("some commands in master.maintenance.scripts failed; see the preceding log lines");
-        } catch (IOException | RuntimeException failed) {
-            LOG.error("failed to run master.maintenance.scripts", failed);
+        } catch (IOException | RuntimeException e) {
+            LOG.error("failed to run master.maintenance.scripts", e);
         }
     }
 
     /** An output stream that logs each line written to it. Not thread-safe. */
-    private static final class LoggedLines extends OutputStream {
+    private static final class LoggingOutputStream extends OutputStream {
         private static final int MAX_BYTES = 8 << 10;
 
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
         @Override
-        public void write(int each) {
-            if (each != '\n') line.write(each);
-            if (each != '\n' && line.size() < MAX_BYTES) return;
+        public void write(int b) {
+            if (b != '\n') line.write(b);
+            if (b != '\n' && line.size() < MAX_BYTES) return;
             LOG.info("{}: {}", NAME, line.toString(StandardCharsets.UTF_8));
             line.reset();
         }

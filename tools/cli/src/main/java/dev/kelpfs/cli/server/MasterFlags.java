@@ -44,7 +44,8 @@ final class MasterFlags {
             Flag.toggle(
                     "raftBootstrap",
                     false,
-                    "bootstrap a new cluster with a majority of -peers;" + " use only if the missing peers never belonged to a cluster. Ignored if state exists"),
+                    "bootstrap a new cluster with a majority of -peers;"
+                            + " use only if the missing peers never belonged to a cluster. Ignored if state exists"),
             Flag.duration(
                     "heartbeatInterval",
                     "300ms",
@@ -52,7 +53,8 @@ final class MasterFlags {
             Flag.duration(
                     "electionTimeout",
                     "10s",
-                    "time without a leader heartbeat before an election starts, randomized up to twice" + " this value; default 300ms"),
+                    "time without a leader heartbeat before an election starts, randomized up to twice"
+                            + " this value; default 300ms"),
             Flag.toggle("telemetry", true, "accepted for compatibility; Kelp never sends telemetry"),
             Flag.text("telemetry.url", "", "accepted for compatibility; Kelp never sends telemetry"));
 

@@ -98,8 +98,8 @@ public final class MasterFollowerCommand implements ServingCommand {
             if (masters.isEmpty())
                 throw new StartException("-" + flag + " is empty; expected the host:port of at least one master");
             return masters;
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-" + flag + ": " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-" + flag + ": " + e.getMessage(), e);
         }
     }
 }

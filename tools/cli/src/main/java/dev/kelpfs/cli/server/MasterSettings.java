@@ -72,8 +72,8 @@ final class MasterSettings {
                             new PushGateway(
                                     flags.text("metrics.address"),
                                     flags.integer("metrics.intervalSeconds", 1, 86_400))));
-        } catch (IllegalArgumentException | ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (IllegalArgumentException | ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -102,8 +102,8 @@ final class MasterSettings {
                 if (peers.stream().noneMatch(peer::isSameServer)) peers.add(peer);
             }
             return List.copyOf(peers);
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-" + flags.name("peers") + ": " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-" + flags.name("peers") + ": " + e.getMessage(), e);
         }
     }
 
@@ -123,16 +123,16 @@ final class MasterSettings {
     private ElectionTimeout validated(String flag, Supplier<ElectionTimeout> parser) throws StartException {
         try {
             return parser.get();
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-" + flags.name(flag) + ": " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-" + flags.name(flag) + ": " + e.getMessage(), e);
         }
     }
 
     private ReplicaPlacement replication() throws StartException {
         try {
             return ReplicaPlacement.parse(flags.text("defaultReplication"));
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-" + flags.name("defaultReplication") + ": " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-" + flags.name("defaultReplication") + ": " + e.getMessage(), e);
         }
     }
 }

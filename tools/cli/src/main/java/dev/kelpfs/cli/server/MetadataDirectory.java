@@ -53,8 +53,8 @@ final class MetadataDirectory {
         Optional<String> key;
         try {
             key = FilerKeys.directoryKey(configuration);
-        } catch (ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
         if (key.isEmpty()) return fallback.prepare();
         Path directory = new DirectoryFlags(context).prepareSetting(key.get(), configuration.text(key.get(), ""));

@@ -128,13 +128,14 @@ public final class MiniCommand implements ServingCommand {
     /** Returns the defaults that depend on this machine. */
     private static Map<String, String> machineDefaults(FlagValues flags, ProcessContext context) throws StartException {
         Map<String, String> machineDefaults = new HashMap<>();
-        if (!flags.isGiven("dir") && isInstallDirectory(context.disk().get())) machineDefaults.put("dir", "data");
-        if (!flags.isGiven("ip") && flags.text("master.ip").isEmpty())
+        if (!flags.isExplicitlySet("dir") && isInstallDirectory(context.disk().get()))
+            machineDefaults.put("dir", "data");
+        if (!flags.isExplicitlySet("ip") && flags.text("master.ip").isEmpty())
             machineDefaults.put("ip", host(flags.text("ip.bind")));
         if (!flags.isOn("admin.ui")) machineDefaults.put("admin", "false");
         for (String port :
                 List.of("master.port", "volume.port", "filer.port", "s3.port", "webdav.port", "admin.port")) {
-            if (!flags.isGiven(port))
+            if (!flags.isExplicitlySet(port))
                 machineDefaults.put(port, Integer.toString(freePort(port, (int) flags.integer(port))));
         }
         if (flags.unsigned(VOLUME_SIZE) == 0)
@@ -167,9 +168,8 @@ public final class MiniCommand implements ServingCommand {
             int size = MIN_VOLUME_MEBIBYTES;
             while (size < target && size < MAX_VOLUME_MEBIBYTES) size *= 2;
             return size;
-        } catch (IOException failed) {
-            throw new StartException(
-                    "failed to determine the disk size for " + data + ": " + failed.getMessage(), failed);
+        } catch (IOException e) {
+            throw new StartException("failed to determine the disk size for " + data + ": " + e.getMessage(), e);
         }
     }
 
@@ -184,7 +184,7 @@ public final class MiniCommand implements ServingCommand {
     private static boolean isFree(int port) {
         try (ServerSocket socket = new ServerSocket(port)) {
             return socket.isBound();
-        } catch (IOException taken) {
+        } catch (IOException e) {
             return false;
         }
     }

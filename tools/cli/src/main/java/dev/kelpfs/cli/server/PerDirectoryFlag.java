@@ -58,8 +58,8 @@ final class PerDirectoryFlag {
         try {
             int count = Integer.parseInt(text);
             if (count >= 0) return count;
-        } catch (NumberFormatException notANumber) {
-            throw new StartException("-" + flag + " must be numeric, got \"" + text + "\"", notANumber);
+        } catch (NumberFormatException e) {
+            throw new StartException("-" + flag + " must be numeric, got \"" + text + "\"", e);
         }
         throw new StartException("-" + flag + " must not be negative, got " + text);
     }

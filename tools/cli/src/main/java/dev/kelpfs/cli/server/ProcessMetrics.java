@@ -93,16 +93,16 @@ final class ProcessMetrics {
             lines.filter(line -> line.startsWith("VmRSS:"))
                     .findFirst()
                     .ifPresent(line -> out.call(Long.parseLong(line.replaceAll("\\D", "")) * (double) KIB));
-        } catch (IOException unsupported) {
-            LOG.debug("memory metrics are not available on this system", unsupported);
+        } catch (IOException e) {
+            LOG.debug("memory metrics are not available on this system", e);
         }
     }
 
     private static void openFiles(GaugeWithCallback.Callback out) {
         try (Stream<Path> files = Files.list(SELF.resolve("fd"))) {
             out.call((double) files.count());
-        } catch (IOException unsupported) {
-            LOG.debug("open file metrics are not available on this system", unsupported);
+        } catch (IOException e) {
+            LOG.debug("open file metrics are not available on this system", e);
         }
     }
 }

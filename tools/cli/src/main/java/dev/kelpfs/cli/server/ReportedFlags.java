@@ -2,9 +2,9 @@ package dev.kelpfs.cli.server;
 
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.core.KelpVersion;
+import dev.kelpfs.flags.DisplayedFlag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues.Origin;
-import dev.kelpfs.flags.ShownFlag;
 import dev.kelpfs.rpc.ProcessFlags;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,9 +21,9 @@ final class ReportedFlags {
                         .map(start -> Long.toString(start.toEpochMilli()))
                         .orElse("0");
         // The global and command flags may both include the options file flag; report it only once.
-        Stream<ShownFlag> global =
-                invocation.global().shown().stream().filter(flag -> !flag.name().equals(FlagTable.OPTIONS));
-        List<ProcessFlags.Value> values = Stream.concat(invocation.flags().shown().stream(), global)
+        Stream<DisplayedFlag> global = invocation.global().displayValues().stream()
+                .filter(flag -> !flag.name().equals(FlagTable.OPTIONS));
+        List<ProcessFlags.Value> values = Stream.concat(invocation.flags().displayValues().stream(), global)
                 .map(flag -> new ProcessFlags.Value(flag.name(), flag.value(), flag.defaultText(), text(flag.origin())))
                 .toList();
         return new ProcessFlags(process, KelpVersion.full(), command, values);

@@ -44,7 +44,7 @@ final class S3Settings {
     static final String ROLE = "s3";
     private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
     private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
-    private static final int SHOWN_CHARACTERS = 8;
+    private static final int KEY_ID_PREFIX_LENGTH = 8;
     private static final long MIB = 1 << 20;
     private static final int MAX_MIB = 1 << 30;
     private static final int MAX_IDLE_SECONDS = 86_400;
@@ -74,8 +74,8 @@ final class S3Settings {
             if (source.service().isPresent() || path.isEmpty()) return source;
             return source.withService(
                     KmsSection.read(context.files().read(LocalPath.of(path)).orElse("{}"), context.files()));
-        } catch (ConfigurationException | IOException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException | IOException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -102,8 +102,8 @@ final class S3Settings {
     static TrustedProxies proxies(ScopedFlags flags) throws StartException {
         try {
             return TrustedProxies.of(flags.text("trustedProxies"));
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-" + flags.name("trustedProxies") + ": " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-" + flags.name("trustedProxies") + ": " + e.getMessage());
         }
     }
 
@@ -133,8 +133,8 @@ final class S3Settings {
         URI parsed;
         try {
             parsed = new URI(url);
-        } catch (URISyntaxException invalid) {
-            throw new StartException(flag + ": " + invalid.getMessage(), invalid);
+        } catch (URISyntaxException e) {
+            throw new StartException(flag + ": " + e.getMessage(), e);
         }
         if (parsed.getHost() == null)
             throw new StartException(flag + " must be a URL such as https://s3.example.com, got " + url);
@@ -160,8 +160,8 @@ final class S3Settings {
                     .read(LocalPath.of(path))
                     .orElseThrow(() -> new StartException(flag + ": no such file"));
             return Optional.of(AuditSettings.parse(json, context.environment().getOrDefault("ENVIRONMENT", "")));
-        } catch (IOException | IllegalArgumentException invalid) {
-            throw new StartException(flag + ": " + invalid.getMessage(), invalid);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StartException(flag + ": " + e.getMessage(), e);
         }
     }
 
@@ -174,7 +174,7 @@ final class S3Settings {
         String id = context.environment().getOrDefault(KEY_ID, "");
         String secret = context.environment().getOrDefault(SECRET, "");
         if (id.isEmpty() || secret.isEmpty()) return identities;
-        String name = "admin-" + id.substring(0, Math.min(SHOWN_CHARACTERS, id.length()));
+        String name = "admin-" + id.substring(0, Math.min(KEY_ID_PREFIX_LENGTH, id.length()));
         return identities.with(new AccessKey(id, secret), Identity.administrator(name));
     }
 
@@ -202,8 +202,8 @@ final class S3Settings {
         }
         try {
             return Optional.of(new S3Config.Https(new TlsSettings(Configuration.of(files), context.files()), port));
-        } catch (ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -216,8 +216,8 @@ final class S3Settings {
                     .read(LocalPath.of(path))
                     .orElseThrow(() -> new StartException(flag + ": no such file"));
             return Identities.parse(json, name -> context.environment().getOrDefault(name, ""));
-        } catch (IOException | IllegalArgumentException invalid) {
-            throw new StartException(flag + ": " + invalid.getMessage(), invalid);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new StartException(flag + ": " + e.getMessage(), e);
         }
     }
 

@@ -57,7 +57,7 @@ record ScopedFlags(FlagValues values, String prefix) {
     }
 
     boolean isGiven(String flag) {
-        return values.isGiven(name(flag));
+        return values.isExplicitlySet(name(flag));
     }
 
     /**
@@ -65,12 +65,12 @@ record ScopedFlags(FlagValues values, String prefix) {
      *
      * @throws StartException if the value is out of range
      */
-    int integer(String flag, int from, int to) throws StartException {
-        return (int) inRange(flag, values.integer(name(flag)), from, to);
+    int integer(String flag, int min, int max) throws StartException {
+        return (int) inRange(flag, values.integer(name(flag)), min, max);
     }
 
-    int unsigned(String flag, int from, int to) throws StartException {
-        return (int) inRange(flag, values.unsigned(name(flag)), from, to);
+    int unsigned(String flag, int min, int max) throws StartException {
+        return (int) inRange(flag, values.unsigned(name(flag)), min, max);
     }
 
     /** Returns the value of a required port flag, between 1 and 65535. */
@@ -95,8 +95,8 @@ record ScopedFlags(FlagValues values, String prefix) {
         return httpPort + GRPC_PORT_OFFSET;
     }
 
-    private long inRange(String flag, long value, int from, int to) throws StartException {
-        if (value >= from && value <= to) return value;
-        throw new StartException("-" + name(flag) + " must be between " + from + " and " + to + ", got " + value);
+    private long inRange(String flag, long value, int min, int max) throws StartException {
+        if (value >= min && value <= max) return value;
+        throw new StartException("-" + name(flag) + " must be between " + min + " and " + max + ", got " + value);
     }
 }

@@ -27,7 +27,7 @@ final class ServerConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(ServerConfiguration.class);
     private static final String REFRESH_INTERVAL = "WEED_TLS_CERT_REFRESH_INTERVAL";
     /** Roles that receive HTTP requests from other servers. */
-    private static final Set<String> CALLED_BY_OTHERS = Set.of("master", "volume", "filer");
+    private static final Set<String> HTTP_PEER_ROLES = Set.of("master", "volume", "filer");
     /** Roles that use gRPC only as clients. */
     private static final Set<String> WITHOUT_GRPC = Set.of(WebDavSettings.ROLE, SftpSettings.ROLE, AdminSettings.ROLE);
 
@@ -78,11 +78,11 @@ final class ServerConfiguration {
                     refreshInterval(environment.getOrDefault(REFRESH_INTERVAL, "")));
             for (String role : roles) {
                 read.tlsByRole.put(role, read.tlsOf(role));
-                if (CALLED_BY_OTHERS.contains(role)) warnAboutMixedHttp(role, read.tls(role));
+                if (HTTP_PEER_ROLES.contains(role)) warnAboutMixedHttp(role, read.tls(role));
             }
             return read;
-        } catch (ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -91,8 +91,8 @@ final class ServerConfiguration {
         try {
             Duration interval = DurationText.parse(text);
             if (interval.isPositive()) return interval;
-        } catch (IllegalArgumentException malformed) {
-            throw new ConfigurationException(REFRESH_INTERVAL + ": " + malformed.getMessage(), malformed);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationException(REFRESH_INTERVAL + ": " + e.getMessage(), e);
         }
         throw new ConfigurationException(REFRESH_INTERVAL + " must be positive, got " + text);
     }
@@ -123,8 +123,8 @@ final class ServerConfiguration {
     static SecuritySettings security(Configuration configuration, String whiteList) throws StartException {
         try {
             return SecuritySettings.of(configuration, whiteList);
-        } catch (ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -47,7 +47,7 @@ final class ServerProcess implements AutoCloseable {
     private final ServerConfiguration configuration;
     private final String whiteList;
     private final ProcessFlags flags;
-    private final ConfigurationReloader reload;
+    private final ConfigurationReloader reloader;
     /** True if this process can receive SIGHUP. */
     private final boolean receivesHup;
 
@@ -60,7 +60,7 @@ final class ServerProcess implements AutoCloseable {
      * Set when a stop is requested after a successful start. Stays false after a failed start, so that shutdown
      * messages do not follow the error.
      */
-    private boolean served;
+    private boolean stoppingAfterStart;
 
     /** Runtimes shared by all servers in the process. */
     private record Runtimes(HttpRuntime http, RpcRuntime rpc, PrometheusRegistry metrics) {}
@@ -80,8 +80,8 @@ final class ServerProcess implements AutoCloseable {
         this.command = command;
         this.configuration = configuration;
         this.whiteList = whiteList;
-        this.reload = new ConfigurationReloader(configuration, whiteList, context.ticker());
-        this.receivesHup = context.signals().install(reload::run);
+        this.reloader = new ConfigurationReloader(configuration, whiteList, context.ticker());
+        this.receivesHup = context.signals().install(reloader::run);
         this.runtimes = new FutureTask<>(() -> runtimes(context));
         Thread.ofPlatform().name("kelp-start").start(runtimes);
     }
@@ -132,11 +132,11 @@ final class ServerProcess implements AutoCloseable {
     private Runtimes awaitRuntimes() {
         try {
             return runtimes.get();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while creating event loops", interrupted);
-        } catch (ExecutionException failedToStart) {
-            throw new IllegalStateException("failed to create event loops", failedToStart.getCause());
+            throw new IllegalStateException("interrupted while creating event loops", e);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("failed to create event loops", e.getCause());
         }
     }
 
@@ -147,7 +147,7 @@ final class ServerProcess implements AutoCloseable {
      * @return false if a stop was requested before the component started
      */
     private boolean start(Component component) throws StartException {
-        if (cluster.members().isEmpty()) announce();
+        if (cluster.members().isEmpty()) logBanner();
         Runtimes shared = awaitRuntimes();
         ServerEnvironment environment = new ServerEnvironment(
                 context.clock(),
@@ -163,7 +163,7 @@ final class ServerProcess implements AutoCloseable {
         try {
             Optional<Server> server = startWhenFree(component, environment);
             if (server.isEmpty()) return false;
-            reload.add(server.get()::updateSecurity, server.get()::reload);
+            reloader.add(server.get()::updateSecurity, server.get()::reload);
             for (Component.Companion companion : component.companions())
                 companions.push(companion.start(server.get(), environment));
             return true;
@@ -195,14 +195,14 @@ final class ServerProcess implements AutoCloseable {
     private boolean isStopRequested() {
         try {
             return context.signals().awaitStop(RETRY_INTERVAL);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;
         }
     }
 
     /** Logs the startup banner. Called only after validation, so that an invalid setting produces just one log line. */
-    private void announce() throws StartException {
+    private void logBanner() throws StartException {
         LOG.info("weed {}: {}, Java {}, {} cores", command.name(), KelpVersion.full(), Runtime.version(), cores());
         configuration.logUnprotectedPorts(whiteList);
         if (!receivesHup) {
@@ -216,11 +216,11 @@ final class ServerProcess implements AutoCloseable {
     private ExitCode awaitStop() {
         try {
             context.signals().awaitStop();
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         LOG.info("stopping");
-        served = true;
+        stoppingAfterStart = true;
         return failed.get() ? ExitCode.FAILED : ExitCode.OK;
     }
 
@@ -233,23 +233,23 @@ final class ServerProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        reload.close();
+        reloader.close();
         while (!companions.isEmpty()) close(companions.pop());
         // A volume server keeps serving for a few seconds after leaving the cluster. Have the master step down first,
         // in case the process is killed during that delay.
-        if (served) cluster.leave();
+        if (stoppingAfterStart) cluster.leave();
         cluster.close();
         Runtimes shared = awaitRuntimes();
         shared.rpc().close();
         shared.http().close();
-        if (served) LOG.info("stopped");
+        if (stoppingAfterStart) LOG.info("stopped");
     }
 
     private static void close(AutoCloseable companion) {
         try {
             companion.close();
-        } catch (Exception failed) {
-            LOG.warn("a component did not shut down cleanly", failed);
+        } catch (Exception e) {
+            LOG.warn("a component did not shut down cleanly", e);
         }
     }
 

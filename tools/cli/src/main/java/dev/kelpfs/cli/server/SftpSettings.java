@@ -81,8 +81,8 @@ final class SftpSettings {
             List<HostKeyFile> keys = new ArrayList<>();
             for (Path file : files) keys.add(new HostKeyFile(file.toString(), text(context, file)));
             return keys;
-        } catch (IOException unreadable) {
-            throw new StartException("failed to read the SFTP host keys: " + unreadable.getMessage(), unreadable);
+        } catch (IOException e) {
+            throw new StartException("failed to read the SFTP host keys: " + e.getMessage(), e);
         }
     }
 
@@ -94,9 +94,8 @@ final class SftpSettings {
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))
                     .toList();
-        } catch (IOException unreadable) {
-            throw new StartException(
-                    "-" + flags.name("trustedUserCAKeysFile") + ": " + unreadable.getMessage(), unreadable);
+        } catch (IOException e) {
+            throw new StartException("-" + flags.name("trustedUserCAKeysFile") + ": " + e.getMessage(), e);
         }
     }
 

@@ -37,9 +37,9 @@ final class StandbyFiler implements ServerFactory {
         try {
             // Release the forwarded ports just before the filer binds them.
             return ServerFactory.filer(config, this::close).start(context);
-        } catch (DatabaseInUseException inUse) {
-            if (inUse.owner().isPresent()) forwardTo(inUse.owner().get());
-            throw inUse;
+        } catch (DatabaseInUseException e) {
+            if (e.owner().isPresent()) forwardTo(e.owner().get());
+            throw e;
         }
     }
 

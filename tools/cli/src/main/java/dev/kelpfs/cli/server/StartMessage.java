@@ -66,8 +66,8 @@ final class StartMessage {
         addresses.put(kind, kind.equals("SFTP server") ? address.replaceFirst("https?", "sftp") : address);
         if (!isLast) return;
         out.println("ready");
-        LABELS.forEach((each, name) -> {
-            if (addresses.containsKey(each)) out.printf("  %-15s%s%n", name, addresses.get(each));
+        LABELS.forEach((serverKind, name) -> {
+            if (addresses.containsKey(serverKind)) out.printf("  %-15s%s%n", name, addresses.get(serverKind));
         });
         if (!dataLocation.isEmpty()) out.printf("  %-15s%s%n", "data", dataLocation);
         if (!link.get().isEmpty())

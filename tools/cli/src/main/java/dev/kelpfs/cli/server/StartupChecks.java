@@ -25,8 +25,10 @@ final class StartupChecks {
     static List<String> ofConfiguration(Configuration configuration, Set<String> roles) throws StartException {
         List<String> notices = new ArrayList<>(configuration.warnings());
         for (UnsupportedSetting setting : UnsupportedSetting.in(configuration, ConfigurationKeys.ALL, roles)) {
-            if (setting.protects()) {
-                throw new StartException(setting.key() + " is set by " + setting.origin() + ", but this release does not support this security setting;" + " remove it to start without that protection");
+            if (setting.securityCritical()) {
+                throw new StartException(setting.key() + " is set by " + setting.origin()
+                        + ", but this release does not support this security setting;"
+                        + " remove it to start without that protection");
             }
             notices.add(setting.key() + ", set by " + setting.origin() + ", has no effect in this release");
         }

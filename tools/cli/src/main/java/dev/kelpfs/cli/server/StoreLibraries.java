@@ -8,7 +8,7 @@ import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.FilerKeys;
 import dev.kelpfs.filerstore.StoreSettings;
-import dev.kelpfs.namespace.store.external.DatabaseChoice;
+import dev.kelpfs.namespace.store.external.DatabaseConfig;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -27,7 +27,8 @@ import java.util.Map;
  */
 final class StoreLibraries {
     private static final String PLUGINS = "plugins";
-    private static final String RISK = "they could run code as this server's user; fix it with chmod o-w";
+    private static final String WORLD_WRITABLE_WARNING =
+            "they could run code as this server's user; fix it with chmod o-w";
 
     private StoreLibraries() {}
 
@@ -37,18 +38,18 @@ final class StoreLibraries {
      *
      * @throws ConfigurationException if the jar directory is missing or unreadable
      */
-    static DatabaseChoice choice(String section, Configuration configuration, TextFileReader files)
+    static DatabaseConfig choice(String section, Configuration configuration, TextFileReader files)
             throws ConfigurationException {
         ClassLoader drivers =
-                section.startsWith(DatabaseChoice.PLUGIN) ? plugins(section, configuration) : DriverLibraries.loader();
-        Map<EntryPath, DatabaseChoice> others = new LinkedHashMap<>();
+                section.startsWith(DatabaseConfig.PLUGIN) ? plugins(section, configuration) : DriverLibraries.loader();
+        Map<EntryPath, DatabaseConfig> pathDatabases = new LinkedHashMap<>();
         for (Map.Entry<EntryPath, String> other :
                 FilerKeys.databasesForPaths(configuration).entrySet()) {
             String type = other.getValue().substring(0, other.getValue().indexOf('.'));
             StoreSettings settings = new StoreSettings(type, other.getValue(), configuration, files);
-            others.put(other.getKey(), new DatabaseChoice(settings, DriverLibraries.loader()));
+            pathDatabases.put(other.getKey(), new DatabaseConfig(settings, DriverLibraries.loader()));
         }
-        return new DatabaseChoice(new StoreSettings(section, configuration, files), drivers, others);
+        return new DatabaseConfig(new StoreSettings(section, configuration, files), drivers, pathDatabases);
     }
 
     private static ClassLoader plugins(String section, Configuration configuration) throws ConfigurationException {
@@ -65,16 +66,16 @@ final class StoreLibraries {
     private static ClassLoader loader(Path directory) throws ConfigurationException {
         List<URL> jars = new ArrayList<>();
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.jar")) {
-            WorldWritablePaths.reject(directory, RISK);
+            WorldWritablePaths.reject(directory, WORLD_WRITABLE_WARNING);
             for (Path file : files) {
-                WorldWritablePaths.reject(file, RISK);
+                WorldWritablePaths.reject(file, WORLD_WRITABLE_WARNING);
                 jars.add(file.toUri().toURL());
             }
-        } catch (IOException failed) {
+        } catch (IOException e) {
             throw new ConfigurationException(
-                    "cannot read the database drivers in " + directory + ": " + failed.getMessage(), failed);
+                    "cannot read the database drivers in " + directory + ": " + e.getMessage(), e);
         }
-        ClassLoader published = new PublishedClasses(StoreLibraries.class.getClassLoader());
-        return new URLClassLoader(directory.toString(), jars.toArray(new URL[0]), published);
+        ClassLoader pluginApi = new PluginApiClassLoader(StoreLibraries.class.getClassLoader());
+        return new URLClassLoader(directory.toString(), jars.toArray(new URL[0]), pluginApi);
     }
 }

@@ -9,7 +9,7 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.ConfigurationLoader;
 import dev.kelpfs.filer.FilerKeys;
 import dev.kelpfs.filer.StoreMigration;
-import dev.kelpfs.namespace.store.external.DatabaseChoice;
+import dev.kelpfs.namespace.store.external.DatabaseConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +41,7 @@ final class TargetStore {
                             List.of(name.substring(0, name.length() - SUFFIX.length())),
                             Configuration.of(context.environment()));
             Optional<String> section = FilerKeys.database(configuration);
-            Optional<DatabaseChoice> database = section.isEmpty()
+            Optional<DatabaseConfig> database = section.isEmpty()
                     ? Optional.empty()
                     : Optional.of(StoreLibraries.choice(section.get(), configuration, context.files()));
             Path embedded = database.isPresent()
@@ -52,8 +52,8 @@ final class TargetStore {
                                     () -> new DirectoryFlags(context).prepare("defaultStoreDir", defaultStoreDir),
                                     defaultStoreDir);
             return new StoreMigration.Target(embedded.resolve(MetadataDirectory.STORE), database);
-        } catch (ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 }

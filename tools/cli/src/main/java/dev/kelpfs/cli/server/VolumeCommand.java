@@ -117,8 +117,8 @@ public final class VolumeCommand implements ServingCommand {
         String flag = legacy.isEmpty() || flags.isGiven("master") ? "master" : "mserver";
         try {
             return ServerAddress.parseList(flags.text(flag));
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-" + flag + ": " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-" + flag + ": " + e.getMessage(), e);
         }
     }
 

@@ -76,8 +76,8 @@ final class VolumeSettings {
                             flags.isOn("images.fix.orientation"),
                             flags.isOn("fsync"),
                             flags.isOn("warmUp")));
-        } catch (IllegalArgumentException | ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (IllegalArgumentException | ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 

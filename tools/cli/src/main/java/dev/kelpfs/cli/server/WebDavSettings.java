@@ -63,16 +63,16 @@ final class WebDavSettings {
         if (flags.text("replication").isEmpty()) return;
         try {
             ReplicaPlacement.parse(flags.text("replication"));
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-" + flags.name("replication") + ": " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-" + flags.name("replication") + ": " + e.getMessage(), e);
         }
     }
 
     private static EntryPath root(ScopedFlags flags) throws StartException {
         try {
             return EntryPath.parse(flags.text("filer.path"));
-        } catch (EntryPathException invalid) {
-            throw new StartException("-" + flags.name("filer.path") + ": " + invalid.getMessage(), invalid);
+        } catch (EntryPathException e) {
+            throw new StartException("-" + flags.name("filer.path") + ": " + e.getMessage(), e);
         }
     }
 
@@ -84,8 +84,8 @@ final class WebDavSettings {
                             Configuration.variable("https.webdav.cert"), flags.text("cert.file"),
                             Configuration.variable("https.webdav.key"), flags.text("key.file"))),
                     context.files()));
-        } catch (ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 

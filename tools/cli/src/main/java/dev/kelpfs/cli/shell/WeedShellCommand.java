@@ -90,8 +90,8 @@ public final class WeedShellCommand implements Command {
         ClientTls tls;
         try {
             tls = ClusterAccess.tls(invocation, warning -> context.err().println("weed shell: " + warning));
-        } catch (ConfigurationException invalid) {
-            throw new StartException(String.valueOf(invalid.getMessage()), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
         boolean interactive = context.terminals().isTerminal(Standard.IN)
                 && context.terminals().isTerminal(Standard.OUT);
@@ -120,9 +120,9 @@ public final class WeedShellCommand implements Command {
             boolean done = new Shell(options, shellContext, channels, System.getProperty("user.name", "unknown")).run();
             // An interactive user has already seen the errors, so exit with 0.
             return done || interactive ? ExitCode.OK : ExitCode.FAILED;
-        } catch (IOException failed) {
-            throw new StartException("cannot read commands: " + failed.getMessage(), failed);
-        } catch (InterruptedException stopped) {
+        } catch (IOException e) {
+            throw new StartException("cannot read commands: " + e.getMessage(), e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.FAILED;
         }
@@ -140,10 +140,10 @@ public final class WeedShellCommand implements Command {
             List<ServerAddress> masters = ServerAddress.parseList(text);
             if (masters.isEmpty()) throw new StartException("-master contains no address, got \"" + text + "\"");
             return masters;
-        } catch (ConfigurationException incomplete) {
-            throw new StartException(String.valueOf(incomplete.getMessage()), incomplete);
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-master: " + invalid.getMessage(), invalid);
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-master: " + e.getMessage(), e);
         }
     }
 
@@ -161,8 +161,8 @@ public final class WeedShellCommand implements Command {
                 : Optional.of(given).filter(filer -> !filer.isEmpty());
         try {
             return text.map(ServerAddress::parse);
-        } catch (IllegalArgumentException invalid) {
-            throw new StartException("-filer: " + invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException e) {
+            throw new StartException("-filer: " + e.getMessage(), e);
         }
     }
 

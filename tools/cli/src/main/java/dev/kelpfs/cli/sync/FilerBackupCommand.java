@@ -19,7 +19,7 @@ import dev.kelpfs.sync.backup.Backup;
 import dev.kelpfs.sync.backup.NamePatterns;
 import dev.kelpfs.sync.backup.Sink;
 import dev.kelpfs.sync.backup.SinkSettings;
-import dev.kelpfs.sync.backup.SinkSettings.Chosen;
+import dev.kelpfs.sync.backup.SinkSettings.EnabledSink;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -104,7 +104,7 @@ public final class FilerBackupCommand implements Command {
 
     private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
-        Chosen chosen = sink(invocation, tool);
+        EnabledSink chosen = sink(invocation, tool);
         Backup.Options options = options(invocation.flags(), context, chosen);
         try (Sink sink = chosen.sink();
                 FilerClient filer = FilerAccess.await(invocation, tool, "filer");
@@ -119,7 +119,7 @@ public final class FilerBackupCommand implements Command {
         }
     }
 
-    private static Chosen sink(Invocation invocation, ToolRun tool) throws IOException {
+    private static EnabledSink sink(Invocation invocation, ToolRun tool) throws IOException {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("replication"));
         configuration.warnings().forEach(tool::printMessage);
         try {
@@ -127,14 +127,14 @@ public final class FilerBackupCommand implements Command {
                     configuration,
                     invocation.context().disk().get(),
                     invocation.context().files());
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
-    private static Backup.Options options(FlagValues flags, ProcessContext context, Chosen chosen)
+    private static Backup.Options options(FlagValues flags, ProcessContext context, EnabledSink chosen)
             throws InvalidArgumentsException {
-        Duration ago = flags.duration("timeAgo");
+        Duration timeAgo = flags.duration("timeAgo");
         Predicate<String> isExcluded = new NamePatterns(FilerAccess.list(flags, "filerExcludeFileNames"))
                 .onName()
                 .or(new NamePatterns(FilerAccess.list(flags, "filerExcludePathPatterns")).onAnyPart())
@@ -146,9 +146,9 @@ public final class FilerBackupCommand implements Command {
                 flags.isOn("doDeleteFiles"),
                 chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
                 FollowerRun.bytesPerSecond(flags),
-                ago.isZero()
+                timeAgo.isZero()
                         ? Optional.empty()
-                        : Optional.of(context.clock().instant().minus(ago)),
+                        : Optional.of(context.clock().instant().minus(timeAgo)),
                 flags.isOn("initialSnapshot"));
     }
 
@@ -158,8 +158,8 @@ public final class FilerBackupCommand implements Command {
             Pattern pattern = Pattern.compile(text);
             return path ->
                     pattern.matcher(path.substring(path.lastIndexOf('/') + 1)).find();
-        } catch (PatternSyntaxException invalid) {
-            throw new InvalidArgumentsException("-filerExcludeFileName: " + invalid.getMessage());
+        } catch (PatternSyntaxException e) {
+            throw new InvalidArgumentsException("-filerExcludeFileName: " + e.getMessage());
         }
     }
 }

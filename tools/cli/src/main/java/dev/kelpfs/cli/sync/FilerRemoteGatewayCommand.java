@@ -79,21 +79,21 @@ public final class FilerRemoteGatewayCommand implements Command {
     private static boolean follow(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
         FlagValues flags = invocation.flags();
-        Duration ago = flags.duration("timeAgo");
+        Duration timeAgo = flags.duration("timeAgo");
         List<String> included = FilerAccess.list(flags, "include");
         Predicate<String> isExcluded = new NamePatterns(FilerAccess.list(flags, "exclude")).onName();
-        Predicate<String> isWanted = (included.isEmpty()
+        Predicate<String> isSelected = (included.isEmpty()
                         ? (Predicate<String>) name -> true
                         : new NamePatterns(included).onName())
                 .and(isExcluded.negate());
         BucketGateway.Options options = new BucketGateway.Options(
                 flags.text("createBucketAt"),
                 flags.isOn("createBucketWithRandomSuffix"),
-                isWanted,
+                isSelected,
                 FollowerRun.bytesPerSecond(flags),
-                ago.isZero()
+                timeAgo.isZero()
                         ? Optional.empty()
-                        : Optional.of(context.clock().instant().minus(ago)));
+                        : Optional.of(context.clock().instant().minus(timeAgo)));
         try (FilerClient filer = FilerAccess.await(invocation, tool, "filer");
                 BucketGateway gateway = BucketGateway.start(
                         filer,

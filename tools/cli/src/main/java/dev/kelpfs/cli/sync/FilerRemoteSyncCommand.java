@@ -71,10 +71,10 @@ public final class FilerRemoteSyncCommand implements Command {
     private static boolean writeBack(Invocation invocation, ToolRun tool)
             throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
-        Duration ago = invocation.flags().duration("timeAgo");
-        Optional<Instant> from = ago.isZero()
+        Duration timeAgo = invocation.flags().duration("timeAgo");
+        Optional<Instant> from = timeAgo.isZero()
                 ? Optional.empty()
-                : Optional.of(context.clock().instant().minus(ago));
+                : Optional.of(context.clock().instant().minus(timeAgo));
         try (FilerClient filer = FilerAccess.await(invocation, tool, "filer");
                 WriteBack writeBack = WriteBack.start(
                         filer,
@@ -94,7 +94,7 @@ public final class FilerRemoteSyncCommand implements Command {
             while (isMounted(writeBack)) context.ticker().sleep(MOUNT_CHECK_INTERVAL);
             tool.printMessage("the directory is no longer mounted");
             context.signals().stop();
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -103,7 +103,7 @@ public final class FilerRemoteSyncCommand implements Command {
     private static boolean isMounted(WriteBack writeBack) {
         try {
             return writeBack.isMounted();
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             return true;
         }
     }

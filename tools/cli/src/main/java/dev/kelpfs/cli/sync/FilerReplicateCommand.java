@@ -16,7 +16,7 @@ import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.sync.backup.Backup;
 import dev.kelpfs.sync.backup.Sink;
 import dev.kelpfs.sync.backup.SinkSettings;
-import dev.kelpfs.sync.backup.SinkSettings.Chosen;
+import dev.kelpfs.sync.backup.SinkSettings.EnabledSink;
 import dev.kelpfs.sync.follow.ChangeQueue;
 import dev.kelpfs.sync.follow.QueueFollower;
 import dev.kelpfs.sync.notify.NotificationSettings;
@@ -71,7 +71,7 @@ public final class FilerReplicateCommand implements Command {
         configuration.warnings().forEach(tool::printMessage);
         try {
             ServerAddress source = source(configuration);
-            Chosen chosen = SinkSettings.choose(
+            EnabledSink chosen = SinkSettings.choose(
                     configuration,
                     invocation.context().disk().get(),
                     invocation.context().files());
@@ -80,7 +80,7 @@ public final class FilerReplicateCommand implements Command {
                 throw new ConfigurationException(SOURCE + ".directory must start with /, got " + directory);
             Backup.Options options = new Backup.Options(
                     directory,
-                    configuration.texts(SOURCE + ".excludeDirectories"),
+                    configuration.stringList(SOURCE + ".excludeDirectories"),
                     path -> false,
                     true,
                     chosen.isDated() ? Optional.of(ZoneId.systemDefault()) : Optional.empty(),
@@ -95,8 +95,8 @@ public final class FilerReplicateCommand implements Command {
                             filer, queue, sink, options, invocation.context().ticker())) {
                 return FollowerRun.untilStopped(invocation, tool, List.of(follower));
             }
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
@@ -111,11 +111,11 @@ public final class FilerReplicateCommand implements Command {
             int port = Integer.parseInt(ports);
             return ServerAddress.parse(text.substring(0, colon) + ":"
                     + (port > GRPC_PORT_OFFSET ? port - GRPC_PORT_OFFSET : port) + "." + port);
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             throw new ConfigurationException(
                     SOURCE + ".grpcAddress must be the filer's gRPC address, e.g. localhost:18888, got \"" + text
                             + "\"",
-                    invalid);
+                    e);
         }
     }
 }

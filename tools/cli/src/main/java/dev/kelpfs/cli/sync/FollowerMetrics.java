@@ -31,7 +31,8 @@ public final class FollowerMetrics {
                 .labelNames("source", "target")
                 .callback(out -> followers
                         .get()
-                        .forEach(each -> out.call((double) each.applied(), each.source(), each.target())))
+                        .forEach(follower ->
+                                out.call((double) follower.applied(), follower.source(), follower.target())))
                 .register(registry);
         metrics.gauge("kelp_sync_pending", "changes read but not yet applied", FollowerStatus::pending);
         metrics.gauge(
@@ -52,12 +53,12 @@ public final class FollowerMetrics {
                 .labelNames("sourceFiler", "targetFiler", "clientName", "path")
                 .callback(out -> followers
                         .get()
-                        .forEach(each -> out.call(
-                                (double) each.offsetNanos(),
-                                each.source(),
-                                each.target(),
-                                each.clientName(),
-                                each.directory())))
+                        .forEach(follower -> out.call(
+                                (double) follower.offsetNanos(),
+                                follower.source(),
+                                follower.target(),
+                                follower.clientName(),
+                                follower.directory())))
                 .register(registry);
     }
 
@@ -68,7 +69,8 @@ public final class FollowerMetrics {
                 .labelNames("source", "target")
                 .callback(out -> followers
                         .get()
-                        .forEach(each -> out.call(value.applyAsDouble(each), each.source(), each.target())))
+                        .forEach(follower ->
+                                out.call(value.applyAsDouble(follower), follower.source(), follower.target())))
                 .register(registry);
     }
 }

@@ -33,7 +33,7 @@ final class FollowerReports {
     private final Invocation invocation;
     private final ToolRun tool;
     private final List<? extends Follower> followers;
-    private final Map<String, DesiredState> known = new HashMap<>();
+    private final Map<String, DesiredState> lastDesiredStates = new HashMap<>();
     /** Connected filers, keyed by address. */
     private final Map<String, FilerClient> filers = new HashMap<>();
 
@@ -47,10 +47,10 @@ final class FollowerReports {
     void run() {
         try {
             for (int round = 0; true; round++) {
-                for (Follower each : followers) exchange(each, round % POLLS_PER_REPORT == 0);
+                for (Follower follower : followers) exchange(follower, round % POLLS_PER_REPORT == 0);
                 invocation.context().ticker().sleep(POLL_INTERVAL);
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             filers.values().forEach(FilerClient::close);
@@ -69,9 +69,9 @@ final class FollowerReports {
             }
             boolean isChanged = applyDesiredState(follower, filer, name(status));
             if (isReportDue || isChanged) report(follower.status(), filer);
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             // The follower cannot reach this filer either, and already reports the outage.
-        } catch (IllegalArgumentException noFiler) {
+        } catch (IllegalArgumentException e) {
             // The changes come from a queue, so there is no filer to report to.
         }
     }
@@ -83,7 +83,7 @@ final class FollowerReports {
      */
     private boolean applyDesiredState(Follower follower, FilerClient filer, String report) throws IOException {
         DesiredState desired = DesiredState.find(filer, report);
-        DesiredState before = known.put(report, desired);
+        DesiredState before = lastDesiredStates.put(report, desired);
         // Always reconcile the paused state: the follower's own read at startup may have raced with an update.
         if (follower.status().isPaused() != desired.isPaused()) follower.setPaused(desired.isPaused());
         if (desired.equals(before == null ? DesiredState.DEFAULT : before)) return false;

@@ -68,7 +68,7 @@ final class FollowerRun {
         try (HttpRuntime http = port == 0 ? null : HttpRuntime.start(1, context.clock(), context.ticker());
                 HttpServer metrics =
                         http == null ? null : serve(http, invocation.flags().text("metricsIp"), (int) port, status)) {
-            status.get().forEach(each -> tool.printMessage("following " + each.name()));
+            status.get().forEach(follower -> tool.printMessage("following " + follower.name()));
             if (metrics != null) tool.printMessage("serving metrics on port " + metrics.port());
             Thread printing = Thread.ofVirtual()
                     .start(isJson ? () -> print(context, status) : () -> showInitialCopy(invocation, status));
@@ -78,7 +78,7 @@ final class FollowerRun {
             printing.interrupt();
             reporting.interrupt();
             return isComplete(tool, status.get());
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -87,11 +87,11 @@ final class FollowerRun {
     /** Returns whether all paths were replicated. Prints any failed paths as the command's final output. */
     private static boolean isComplete(ToolRun tool, List<FollowerStatus> all) {
         List<FollowerStatus> incomplete =
-                all.stream().filter(each -> each.failed() > 0).toList();
-        for (FollowerStatus each : incomplete) {
+                all.stream().filter(follower -> follower.failed() > 0).toList();
+        for (FollowerStatus follower : incomplete) {
             tool.printMessage(
-                    each.name() + ": " + each.failed() + " paths are missing or stale on the target, including "
-                            + each.examples().stream()
+                    follower.name() + ": " + follower.failed() + " paths are missing or stale on the target, including "
+                            + follower.examples().stream()
                                     .limit(MAX_LISTED_PATHS)
                                     .map(path -> path.path() + " (" + path.reason() + ")")
                                     .collect(Collectors.joining("; ")));
@@ -112,11 +112,11 @@ final class FollowerRun {
     private static void print(ProcessContext context, Supplier<List<FollowerStatus>> status) {
         try {
             while (true) {
-                status.get().forEach(each -> context.out().println(json(each)));
+                status.get().forEach(follower -> context.out().println(json(follower)));
                 context.out().flush();
                 context.ticker().sleep(REPORT_PERIOD);
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -130,10 +130,11 @@ final class FollowerRun {
         if (now.stream().noneMatch(FollowerStatus::isFirstCopy)) return;
         try (Progress progress = invocation.progress("copying existing files", "entries")) {
             for (; now.stream().anyMatch(FollowerStatus::isFirstCopy); now = status.get()) {
-                progress.counted(now.stream().mapToLong(FollowerStatus::applied).sum());
+                progress.setItemsDone(
+                        now.stream().mapToLong(FollowerStatus::applied).sum());
                 invocation.context().ticker().sleep(POLL_INTERVAL);
             }
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

@@ -37,20 +37,20 @@ final class VerificationRepair {
     void repair(List<Difference> differences) throws IOException {
         ProcessContext context = invocation.context();
         List<Item> items = differences.stream().map(this::item).toList();
-        boolean isBothWays = !invocation.flags().isOn("isActivePassive");
+        boolean isBidirectional = !invocation.flags().isOn("isActivePassive");
         tool.printMessage("repairing " + items.size() + " paths"
                 + (items.size() == MAX_PATHS ? "; run again to repair the rest" : ""));
         try (ClusterRepair repair = ClusterRepair.open(
                 side("a", a),
                 side("b", b),
-                isBothWays,
+                isBidirectional,
                 items,
                 LIMITS,
                 context.clock(),
                 context.ticker(),
                 (path, reason) -> tool.printMessage("failed to repair " + path + ": " + reason.getMessage()))) {
             repair.repair(items);
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while repairing");
         }
@@ -58,11 +58,14 @@ final class VerificationRepair {
 
     private Item item(Difference difference) {
         boolean isPathOfB = difference.kind() == Kind.ONLY_IN_B;
-        String path = isPathOfB ? under(a) + difference.path().substring(under(b).length()) : difference.path();
+        String path = isPathOfB
+                ? directoryPrefix(a)
+                        + difference.path().substring(directoryPrefix(b).length())
+                : difference.path();
         return new Item(path, difference.a(), difference.b());
     }
 
-    private static String under(Side side) {
+    private static String directoryPrefix(Side side) {
         return side.directory().endsWith("/") ? side.directory() : side.directory() + "/";
     }
 

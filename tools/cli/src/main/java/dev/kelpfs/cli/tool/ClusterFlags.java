@@ -38,10 +38,10 @@ public final class ClusterFlags {
             if (addresses.isEmpty())
                 throw new InvalidArgumentsException("-master is empty, expected host:port of a master");
             return ClientOptions.of(addresses).withTls(ClusterAccess.tls(invocation, tool::printMessage));
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("-master: " + invalid.getMessage());
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-master: " + e.getMessage());
         }
     }
 
@@ -54,8 +54,8 @@ public final class ClusterFlags {
                     .inCollection(invocation.flags().text(COLLECTION.name()))
                     .replicated(replication)
                     .onDisk(invocation.flags().text(DISK.name()));
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -63,8 +63,8 @@ public final class ClusterFlags {
     public static Ttl ttl(String text) throws InvalidArgumentsException {
         try {
             return Ttl.parse(text);
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("-ttl: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-ttl: " + e.getMessage());
         }
     }
 }

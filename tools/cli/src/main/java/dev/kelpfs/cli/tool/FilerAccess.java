@@ -43,9 +43,9 @@ public final class FilerAccess {
         try {
             filer.requireReachable(FIRST_RESPONSE_TIMEOUT);
             return filer;
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             filer.close();
-            throw unreachable;
+            throw e;
         }
     }
 
@@ -57,8 +57,8 @@ public final class FilerAccess {
             if (filers.isEmpty())
                 throw new InvalidArgumentsException("-" + flag + " is missing, expected host:port of a filer");
             return open(invocation, tool, FilerClientOptions.of(filers).withAccess(access(invocation.flags(), flag)));
-        } catch (IllegalArgumentException invalid) {
-            throw new InvalidArgumentsException("-" + flag + ": " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-" + flag + ": " + e.getMessage());
         }
     }
 
@@ -68,8 +68,8 @@ public final class FilerAccess {
      */
     private static DataAccess access(FlagValues flags, String flag) {
         return flags.changed().stream()
-                        .anyMatch(each -> each.name().equals(flag + ".filerProxy")
-                                || each.name().equals("filerProxy"))
+                        .anyMatch(changed -> changed.name().equals(flag + ".filerProxy")
+                                || changed.name().equals("filerProxy"))
                 ? DataAccess.THROUGH_FILER
                 : DataAccess.DIRECT;
     }
@@ -89,8 +89,8 @@ public final class FilerAccess {
         try {
             return FilerClient.connect(
                     options.withRetryTimeout(RETRY_TIMEOUT).withTls(ClusterAccess.tls(invocation, tool::printMessage)));
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 
@@ -110,14 +110,13 @@ public final class FilerAccess {
             try {
                 filer.requireReachable(FIRST_RESPONSE_TIMEOUT);
                 return filer;
-            } catch (FilerException failed) {
-                boolean isUnreachable =
-                        failed.reason() == Reason.UNREACHABLE || failed.reason() == Reason.OUTCOME_UNKNOWN;
+            } catch (FilerException e) {
+                boolean isUnreachable = e.reason() == Reason.UNREACHABLE || e.reason() == Reason.OUTCOME_UNKNOWN;
                 if (!isUnreachable || Thread.currentThread().isInterrupted()) {
                     filer.close();
-                    throw failed;
+                    throw e;
                 }
-                if (attempt == 0) tool.printMessage("waiting for the filer: " + failed.getMessage());
+                if (attempt == 0) tool.printMessage("waiting for the filer: " + e.getMessage());
             }
         }
     }

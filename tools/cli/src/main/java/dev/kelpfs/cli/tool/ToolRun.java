@@ -29,12 +29,12 @@ public final class ToolRun {
         for (String notice : FlagWarnings.of(invocation.flags())) printMessage(notice);
         try {
             return work.run() ? ExitCode.OK : ExitCode.FAILED;
-        } catch (InvalidArgumentsException invalid) {
-            printMessage(String.valueOf(invalid.getMessage()));
+        } catch (InvalidArgumentsException e) {
+            printMessage(String.valueOf(e.getMessage()));
             return ExitCode.USAGE;
-        } catch (IOException | UncheckedIOException failed) {
-            printMessage(IoErrorText.of(failed));
-            if (invocation.global().integer("v") > 0) failed.printStackTrace(err());
+        } catch (IOException | UncheckedIOException e) {
+            printMessage(IoErrorText.of(e));
+            if (invocation.global().integer("v") > 0) e.printStackTrace(err());
             return ExitCode.FAILED;
         }
     }

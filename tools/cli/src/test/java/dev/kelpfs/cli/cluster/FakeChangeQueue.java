@@ -41,9 +41,9 @@ final class FakeChangeQueue implements ChangeQueue {
         try {
             List<Change> group = groups.poll(1, TimeUnit.SECONDS);
             return group == null ? List.of() : group;
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", closing);
+            throw new IOException("interrupted", e);
         }
     }
 

@@ -608,8 +608,8 @@ class FilerShellCommandsIT {
                     "the masters report the filer offline",
                     Await.MAX_TIMEOUT,
                     () -> cluster.shell("cluster.ps").out().contains(" in group others is offline"));
-        } catch (Exception failed) {
-            throw new AssertionError(failed);
+        } catch (Exception e) {
+            throw new AssertionError(e);
         }
     }
 
@@ -769,8 +769,8 @@ class FilerShellCommandsIT {
                 isDeleted[0] = true;
                 try {
                     runOk("lock; collection.delete -collection=vanishing -apply");
-                } catch (Exception failed) {
-                    throw new AssertionError(failed);
+                } catch (Exception e) {
+                    throw new AssertionError(e);
                 }
             }
         });

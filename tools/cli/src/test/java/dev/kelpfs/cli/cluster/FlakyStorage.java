@@ -141,7 +141,7 @@ final class FlakyStorage implements AutoCloseable {
             } else {
                 get(exchange, path.substring("/b/".length()));
             }
-        } catch (InterruptedException closing) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }

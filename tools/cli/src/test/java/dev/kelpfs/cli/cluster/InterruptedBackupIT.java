@@ -166,8 +166,8 @@ class InterruptedBackupIT {
                 backup.save(cluster, filer, calls.channels(), problem -> {
                     throw new IllegalStateException(problem);
                 });
-            } catch (IOException | IllegalStateException crash) {
-                if (!calls.hasTriggered()) throw crash;
+            } catch (IOException | IllegalStateException e) {
+                if (!calls.hasTriggered()) throw e;
             }
             return !calls.hasTriggered();
         }

@@ -95,8 +95,8 @@ class InterruptedEncodingIT {
             for (Case chosen : cases.stream().limit(rounds).toList()) {
                 try {
                     scenario.run(chosen);
-                } catch (Exception | AssertionError failed) {
-                    throw new AssertionError(chosen + " of seed " + seed + ": " + failed.getMessage(), failed);
+                } catch (Exception | AssertionError e) {
+                    throw new AssertionError(chosen + " of seed " + seed + ": " + e.getMessage(), e);
                 }
             }
         }

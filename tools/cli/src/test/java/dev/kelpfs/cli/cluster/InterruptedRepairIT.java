@@ -71,8 +71,8 @@ class InterruptedRepairIT {
                     .toList()) {
                 try {
                     scenario.run(chosen);
-                } catch (Exception | AssertionError failed) {
-                    throw new AssertionError(chosen + " of seed " + seed + ": " + failed.getMessage(), failed);
+                } catch (Exception | AssertionError e) {
+                    throw new AssertionError(chosen + " of seed " + seed + ": " + e.getMessage(), e);
                 }
             }
         }

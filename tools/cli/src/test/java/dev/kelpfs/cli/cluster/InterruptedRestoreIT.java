@@ -150,9 +150,9 @@ class InterruptedRestoreIT {
         try (FaultyCalls calls = new FaultyCalls(cluster, number, CrashPoint.CLIENT_DURING)) {
             try {
                 return backup.restore(cluster, filer, calls.channels());
-            } catch (IOException crash) {
+            } catch (IOException e) {
                 if (calls.hasTriggered()) return false;
-                throw crash;
+                throw e;
             }
         }
     }

@@ -130,7 +130,7 @@ class MissingDiskIT {
     private static boolean isReadable(FilerClient filer, int bytes) throws IOException {
         try (InputStream in = filer.data().open(filer.find("/kept").orElseThrow())) {
             return in.readAllBytes().length == bytes;
-        } catch (IOException notYet) {
+        } catch (IOException e) {
             return false;
         }
     }

@@ -74,7 +74,7 @@ class SyncedBucketsIT {
                                     FuseAttributes.newBuilder().setMtime(1).setFileMode(0600)))
                     .build());
             S3Config config = new S3Config(
-                            new ServerSettings("127.0.0.1", Listeners.anywhere("127.0.0.1")), Identities.NONE)
+                            new ServerSettings("127.0.0.1", Listeners.ephemeral("127.0.0.1")), Identities.NONE)
                     .withEncryption(S3Keys.encryption(Configuration.of(keys), file -> Optional.empty()));
             return new Site(cluster, filer, S3Server.start(config, List.of(cluster.filer()), cluster.environment()));
         }

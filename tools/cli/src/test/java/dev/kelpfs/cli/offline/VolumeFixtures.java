@@ -90,8 +90,8 @@ final class VolumeFixtures {
         try (InputStream in = VolumeFixtures.class.getResourceAsStream("/fixtures/storage/" + name)) {
             if (in == null) throw new IllegalStateException("missing fixture " + name);
             return in.readAllBytes();
-        } catch (IOException failed) {
-            throw new IllegalStateException(failed);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
         }
     }
 }

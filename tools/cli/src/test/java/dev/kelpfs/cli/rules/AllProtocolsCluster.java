@@ -105,10 +105,10 @@ final class AllProtocolsCluster implements AutoCloseable {
         while (!resources.isEmpty()) {
             try {
                 resources.pop().close();
-            } catch (IOException | RuntimeException failed) {
-                throw failed;
-            } catch (Exception failed) {
-                throw new IOException(failed);
+            } catch (IOException | RuntimeException e) {
+                throw e;
+            } catch (Exception e) {
+                throw new IOException(e);
             }
         }
     }

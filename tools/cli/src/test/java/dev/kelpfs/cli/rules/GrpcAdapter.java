@@ -67,9 +67,9 @@ record GrpcAdapter(FilerClient filer, InProcessCluster cluster, Path backup) imp
                 case PARTS, EDIT, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH ->
                     throw new IllegalArgumentException(name() + " does not support " + operation);
             }
-        } catch (FilerException rejected) {
-            if (!rejected.changedNothing() || rejected.reason() == FilerException.Reason.BUSY) throw rejected;
-            throw new RejectedException(rejected.getMessage());
+        } catch (FilerException e) {
+            if (!e.changedNothing() || e.reason() == FilerException.Reason.BUSY) throw e;
+            throw new RejectedException(e.getMessage());
         }
     }
 

@@ -65,10 +65,10 @@ final class HadoopAdapter implements ProtocolAdapter {
                 case RESTORE, PARTS, EDIT, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH ->
                     throw new IllegalArgumentException(name() + " does not support " + operation);
             }
-        } catch (IOException rejected) {
+        } catch (IOException e) {
             // Hadoop has no dedicated exception for rule violations.
-            if (!rejected.getMessage().matches(RULE_MESSAGES)) throw rejected;
-            throw new RejectedException(rejected.getMessage());
+            if (!e.getMessage().matches(RULE_MESSAGES)) throw e;
+            throw new RejectedException(e.getMessage());
         }
     }
 

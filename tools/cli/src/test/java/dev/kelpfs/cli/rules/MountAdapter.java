@@ -107,9 +107,9 @@ final class MountAdapter implements ProtocolAdapter {
                 case RESTORE, PARTS, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH, DELETE_ABOVE ->
                     throw new IllegalArgumentException(name() + " does not support " + operation);
             }
-        } catch (IOException rejected) {
-            if (rejected.getMessage().contains(FAILURE)) throw rejected;
-            throw new RejectedException(rejected.toString());
+        } catch (IOException e) {
+            if (e.getMessage().contains(FAILURE)) throw e;
+            throw new RejectedException(e.toString());
         }
     }
 

@@ -73,10 +73,10 @@ class RulesIT {
             String from = operation.from.isEmpty() ? "" : cell.directory() + operation.from;
             String to = operation.to.isEmpty() ? "" : cell.directory() + operation.to;
             cell.protocol().run(operation, from, to);
-        } catch (RejectedException rejected) {
-            rejection = rejected.getMessage();
-        } catch (IOException | RuntimeException failed) {
-            return "failed: " + failed;
+        } catch (RejectedException e) {
+            rejection = e.getMessage();
+        } catch (IOException | RuntimeException e) {
+            return "failed: " + e;
         }
         boolean isRejected = !rejection.isEmpty();
         boolean isExpected = isRejected != cell.isAllowed() || cell.mayBeRejected();

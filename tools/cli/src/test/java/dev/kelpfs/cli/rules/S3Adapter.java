@@ -118,9 +118,9 @@ final class S3Adapter implements ProtocolAdapter {
                         MOVE_ABOVE,
                         DELETE_ABOVE -> throw new IllegalArgumentException(name() + " does not support " + operation);
             }
-        } catch (SdkServiceException failed) {
-            if (failed.statusCode() >= 500) throw new IOException(failed);
-            throw new RejectedException(failed.getMessage());
+        } catch (SdkServiceException e) {
+            if (e.statusCode() >= 500) throw new IOException(e);
+            throw new RejectedException(e.getMessage());
         }
     }
 

@@ -74,11 +74,10 @@ final class SftpAdapter implements ProtocolAdapter {
                 case RESTORE, PARTS, COPY_IN, COPY_OVER, COPY_OUT, COPY_DIRECTORY_IN, DELETE_BATCH, DELETE_ABOVE ->
                     throw new IllegalArgumentException(name() + " does not support " + operation);
             }
-        } catch (SftpException rejected) {
+        } catch (SftpException e) {
             // Clients show this message to their users.
-            if (rejected.getMessage().contains("General failure"))
-                throw new AssertionError("rejected without a reason", rejected);
-            throw new RejectedException(rejected.getStatus() + " " + rejected.getMessage());
+            if (e.getMessage().contains("General failure")) throw new AssertionError("rejected without a reason", e);
+            throw new RejectedException(e.getStatus() + " " + e.getMessage());
         }
     }
 

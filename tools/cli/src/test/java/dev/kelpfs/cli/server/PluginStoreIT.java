@@ -11,7 +11,7 @@ import dev.kelpfs.core.config.ConfigurationLoader;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.filer.FilerKeys;
 import dev.kelpfs.filerstore.FilerStore;
-import dev.kelpfs.namespace.store.external.DatabaseChoice;
+import dev.kelpfs.namespace.store.external.DatabaseConfig;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.database.FilerStoreContract;
 import java.io.IOException;
@@ -95,7 +95,7 @@ class PluginStoreIT extends FilerStoreContract {
     }
 
     /** Selects the store the way {@code weed filer} does. */
-    private static DatabaseChoice choice(Path place, String settings) throws IOException, ConfigurationException {
+    private static DatabaseConfig choice(Path place, String settings) throws IOException, ConfigurationException {
         Files.writeString(place.resolve("filer.toml"), settings);
         Configuration configuration = new ConfigurationLoader(
                         new ConfigurationDirectory(List.of(place)), FILES, Map.of(), ConfigurationKeys.ALL)
@@ -111,7 +111,7 @@ class PluginStoreIT extends FilerStoreContract {
                 choice(directory.path(), "[plugin.jdbc]\nenabled = true\n").drivers();
         assertThat(drivers.loadClass("org.sqlite.JDBC")).isNotEqualTo(Class.forName("org.sqlite.JDBC"));
         assertThat(drivers.loadClass(FilerStore.class.getName())).isEqualTo(FilerStore.class);
-        assertThatThrownBy(() -> drivers.loadClass(DatabaseChoice.class.getName()))
+        assertThatThrownBy(() -> drivers.loadClass(DatabaseConfig.class.getName()))
                 .isInstanceOf(ClassNotFoundException.class);
     }
 
@@ -127,7 +127,7 @@ class PluginStoreIT extends FilerStoreContract {
 
     @Test
     void reportsWhereMissingPluginIsExpected() throws Exception {
-        DatabaseChoice other = choice(directory.path(), "[plugin.other]\nenabled = true\n");
+        DatabaseConfig other = choice(directory.path(), "[plugin.other]\nenabled = true\n");
         assertThatThrownBy(other::open)
                 .isInstanceOf(IOException.class)
                 .hasMessageContainingAll("plugins", "[plugin.other]");

@@ -162,9 +162,9 @@ public final class BucketPages {
                                         of.bucket(bucket).overrideConfiguration(UserStorage.as(context.session())))
                                 .objectLockConfiguration()
                         != null;
-            } catch (S3Exception none) {
-                if (none.statusCode() == NOT_FOUND && !(none instanceof NoSuchBucketException)) return false;
-                throw none;
+            } catch (S3Exception e) {
+                if (e.statusCode() == NOT_FOUND && !(e instanceof NoSuchBucketException)) return false;
+                throw e;
             }
         });
     }
@@ -177,11 +177,11 @@ public final class BucketPages {
         context.audit("bucket " + name + " deleted");
         try {
             deleteEmpty(context, name);
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             // The gateway checks permissions before it checks for objects, so a user who may not delete the bucket
             // never empties it. With Object Lock, emptying could succeed only partially, so such a bucket is kept as
             // long as it has objects.
-            if (rejected.status() != CONFLICT || hasObjectLock(context, name)) throw rejected;
+            if (e.status() != CONFLICT || hasObjectLock(context, name)) throw e;
             new BulkDeleter(storage, context.session()).empty(name);
             deleteEmpty(context, name);
         }

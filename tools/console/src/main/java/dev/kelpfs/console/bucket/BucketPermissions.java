@@ -57,7 +57,7 @@ public record BucketPermissions(FileTree files) {
         try {
             Optional<Entry> entry = finder.entry();
             return entry.isPresent() && (isOwner(identity, entry.get()) || isAllowedBy(entry.get(), request));
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             return true;
         }
     }

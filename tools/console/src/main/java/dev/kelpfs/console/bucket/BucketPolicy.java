@@ -13,7 +13,7 @@ public final class BucketPolicy {
             return storage.call(s3 ->
                             s3.getBucketPolicy(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
                     .policy();
-        } catch (HttpException none) {
+        } catch (HttpException e) {
             return "";
         }
     }

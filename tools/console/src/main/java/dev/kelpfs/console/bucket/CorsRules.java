@@ -29,9 +29,9 @@ final class CorsRules {
             return storage.call(s3 ->
                             s3.getBucketCors(of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
                     .corsRules();
-        } catch (HttpException none) {
-            if (none.status() == 404) return List.of();
-            throw none;
+        } catch (HttpException e) {
+            if (e.status() == 404) return List.of();
+            throw e;
         }
     }
 

@@ -36,9 +36,9 @@ final class ExpiryRules {
             return storage.call(s3 -> s3.getBucketLifecycleConfiguration(
                             of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
                     .rules();
-        } catch (HttpException none) {
-            if (none.status() == 404) return List.of();
-            throw none;
+        } catch (HttpException e) {
+            if (e.status() == 404) return List.of();
+            throw e;
         }
     }
 

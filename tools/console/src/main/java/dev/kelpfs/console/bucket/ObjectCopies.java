@@ -44,8 +44,8 @@ final class ObjectCopies {
     private static void unlessChanged(String reason, Runnable request) {
         try {
             request.run();
-        } catch (HttpException rejected) {
-            throw rejected.status() == PRECONDITION_FAILED ? new HttpException(409, reason) : rejected;
+        } catch (HttpException e) {
+            throw e.status() == PRECONDITION_FAILED ? new HttpException(409, reason) : e;
         }
     }
 

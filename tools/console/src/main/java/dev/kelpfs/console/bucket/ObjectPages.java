@@ -93,7 +93,7 @@ public final class ObjectPages {
                             .stream()
                             .map(tag -> tag.key() + "=" + tag.value())
                             .collect(Collectors.joining(", ")));
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             return Html.NONE;
         }
     }
@@ -104,13 +104,12 @@ public final class ObjectPages {
                 builder.bucket(bucket).key(key).overrideConfiguration(UserStorage.as(context.session()));
                 if (!version.isEmpty()) builder.versionId(version);
             }));
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             // A HEAD response has no body, so it carries no error message.
-            if (rejected.status() == 404)
-                throw new HttpException(404, "object " + key + " not found in bucket " + bucket);
-            if (rejected.status() == 403)
+            if (e.status() == 404) throw new HttpException(404, "object " + key + " not found in bucket " + bucket);
+            if (e.status() == 403)
                 throw new HttpException(403, "access denied: cannot read " + key + " in bucket " + bucket);
-            throw rejected;
+            throw e;
         }
     }
 

@@ -115,9 +115,9 @@ public final class SettingsPage {
     private static Html part(Part part) throws IOException {
         try {
             return part.html();
-        } catch (HttpException rejected) {
-            if (rejected.status() == 403) return Html.NONE;
-            throw rejected;
+        } catch (HttpException e) {
+            if (e.status() == 403) return Html.NONE;
+            throw e;
         }
     }
 
@@ -159,7 +159,7 @@ public final class SettingsPage {
     private static <T> Optional<T> ifAvailable(Supplier<T> request) {
         try {
             return Optional.ofNullable(request.get());
-        } catch (HttpException none) {
+        } catch (HttpException e) {
             return Optional.empty();
         }
     }

@@ -64,7 +64,7 @@ public final class UserStorage implements AutoCloseable {
     public void warmUp(LoginSession session) {
         try {
             call(s3 -> s3.listBuckets(all -> all.overrideConfiguration(as(session))));
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             // The error is shown when the user opens the bucket list.
         }
     }
@@ -77,12 +77,11 @@ public final class UserStorage implements AutoCloseable {
     public <T> T call(Function<S3Client, T> request) {
         try {
             return request.apply(client());
-        } catch (S3Exception rejected) {
+        } catch (S3Exception e) {
             throw new HttpException(
-                    rejected.statusCode() < 400 || rejected.statusCode() > 599 ? SERVER_ERROR : rejected.statusCode(),
-                    reason(rejected));
-        } catch (SdkClientException unreachable) {
-            throw new HttpException(502, "the S3 gateway is unreachable: " + unreachable.getMessage());
+                    e.statusCode() < 400 || e.statusCode() > 599 ? SERVER_ERROR : e.statusCode(), reason(e));
+        } catch (SdkClientException e) {
+            throw new HttpException(502, "the S3 gateway is unreachable: " + e.getMessage());
         }
     }
 

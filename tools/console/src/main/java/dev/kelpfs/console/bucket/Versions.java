@@ -34,7 +34,7 @@ final class Versions {
                     .prefix(key)
                     .maxKeys(MAX_VERSIONS)
                     .overrideConfiguration(UserStorage.as(session))));
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             return Html.NONE;
         }
         List<Row> rows = new ArrayList<>();

@@ -36,7 +36,7 @@ public final class ClusterRequests {
         for (ServerAddress server : servers()) {
             try {
                 found.add(RequestTotalsService.fetch(channels.to(server), TIMEOUT));
-            } catch (StatusRuntimeException | IllegalArgumentException unreachable) {
+            } catch (StatusRuntimeException | IllegalArgumentException e) {
                 // The server is down, or is a SeaweedFS server, which does not report totals.
             }
         }
@@ -57,7 +57,7 @@ public final class ClusterRequests {
                         .map(NodeView::server)
                         .flatMap(Optional::stream)
                         .forEach(servers::add);
-        } catch (ServerCallException | HttpException | IllegalArgumentException unreachable) {
+        } catch (ServerCallException | HttpException | IllegalArgumentException e) {
             return List.of();
         }
         return servers.stream().limit(MAX_SERVERS).toList();

@@ -127,8 +127,8 @@ public final class ClusterWatch {
                     masters.leader().http(),
                     environment.clock().instant(),
                     Optional.empty());
-        } catch (ServerCallException failed) {
-            String reason = String.valueOf(failed.getMessage());
+        } catch (ServerCallException e) {
+            String reason = String.valueOf(e.getMessage());
             if (cached == null) throw new HttpException(503, reason);
             return cached.failing(reason);
         }
@@ -164,7 +164,7 @@ public final class ClusterWatch {
                     now.topology().nodes().mapToLong(node -> node.sums().size()).sum();
             if (!hasStates.get() || !isFresh(statesNanos.get(), STATES_TTL)) refreshServers();
             servers.space().ifPresent(disks -> row[ChartMetric.FREE_BYTES.ordinal()] = disks.free());
-        } catch (HttpException unreachable) {
+        } catch (HttpException e) {
             // Leave these metrics unknown.
         }
     }
@@ -174,7 +174,7 @@ public final class ClusterWatch {
         try {
             view();
             return OptionalLong.of(sizes.getOrDefault(collection, 0L));
-        } catch (HttpException unreachable) {
+        } catch (HttpException e) {
             return OptionalLong.empty();
         }
     }

@@ -96,8 +96,8 @@ public final class FlagsPage {
                     .filter(server -> server.http().equals(name))
                     .findFirst()
                     .orElseThrow(() -> new HttpException(404, "server " + name + " is not connected"));
-        } catch (ServerCallException unreachable) {
-            throw new HttpException(503, String.valueOf(unreachable.getMessage()));
+        } catch (ServerCallException e) {
+            throw new HttpException(503, String.valueOf(e.getMessage()));
         }
     }
 

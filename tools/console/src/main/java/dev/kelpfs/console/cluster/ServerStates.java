@@ -57,7 +57,7 @@ final class ServerStates {
                             server,
                             TIMEOUT,
                             stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())));
-        } catch (ServerCallException unreachable) {
+        } catch (ServerCallException e) {
             // It is included again once it responds.
         }
     }

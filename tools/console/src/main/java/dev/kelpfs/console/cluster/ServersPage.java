@@ -101,11 +101,9 @@ public final class ServersPage {
                             member.createdAt().isEmpty() ? "" : Amounts.time(Instant.parse(member.createdAt()))));
                 }
             }
-        } catch (ServerCallException | IllegalArgumentException unreachable) {
+        } catch (ServerCallException | IllegalArgumentException e) {
             rows.add(Html.of(
-                    "<tr><th scope=\"row\">{}<td colspan=\"3\">{}",
-                    view.leader(),
-                    String.valueOf(unreachable.getMessage())));
+                    "<tr><th scope=\"row\">{}<td colspan=\"3\">{}", view.leader(), String.valueOf(e.getMessage())));
         }
         return rows;
     }

@@ -107,7 +107,7 @@ public final class ReplicationPage {
         JsonNode status;
         try {
             status = JSON.readTree(entry.getContent().toStringUtf8());
-        } catch (JacksonException corrupt) {
+        } catch (JacksonException e) {
             return Html.of("<tr><th scope=\"row\">{}<td colspan=\"6\">Cannot read status report", entry.getName());
         }
         Instant reported = Instant.ofEpochSecond(entry.getAttributes().getMtime());

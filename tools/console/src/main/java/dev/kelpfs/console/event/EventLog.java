@@ -53,9 +53,8 @@ public final class EventLog {
             Instant last = requireNonNull(lastPurge.get());
             boolean isDue = event.time().isAfter(last.plus(PURGE_INTERVAL));
             if (isDue && lastPurge.compareAndSet(last, event.time())) purgeExpired(event.time());
-        } catch (IOException failed) {
-            LOG.warn(
-                    "failed to store the event in the filer; it is recorded only in this log: {}", failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("failed to store the event in the filer; it is recorded only in this log: {}", e.getMessage());
         }
     }
 
@@ -82,7 +81,7 @@ public final class EventLog {
     private static Optional<Event> read(Entry entry) {
         try {
             return Optional.of(EventText.parse(entry.getContent().toStringUtf8()));
-        } catch (IllegalArgumentException corrupt) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -27,8 +27,8 @@ final class EventText {
                     event.path("from").asString(""),
                     event.path("what").asString(""),
                     event.path("result").asString(""));
-        } catch (JacksonException | DateTimeException invalid) {
-            throw new IllegalArgumentException("invalid event: " + invalid.getMessage(), invalid);
+        } catch (JacksonException | DateTimeException e) {
+            throw new IllegalArgumentException("invalid event: " + e.getMessage(), e);
         }
     }
 }

@@ -102,8 +102,8 @@ public final class Measurements implements AutoCloseable {
             ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(stored.size(), MAX_FILE_BYTES));
             while (bytes.hasRemaining() && stored.read(bytes, bytes.position()) > 0) {}
             history.read(bytes.array());
-        } catch (IOException | IllegalArgumentException corrupt) {
-            LOG.warn("resetting the console's chart history because {} cannot be read: {}", path, corrupt.getMessage());
+        } catch (IOException | IllegalArgumentException e) {
+            LOG.warn("resetting the console's chart history because {} cannot be read: {}", path, e.getMessage());
         }
     }
 
@@ -117,8 +117,8 @@ public final class Measurements implements AutoCloseable {
                 created.write(ByteBuffer.wrap(history.bytes()), 0);
             }
             disk.rename(next, path);
-        } catch (IOException failed) {
-            LOG.warn("cannot write the console's chart history: {}", failed.getMessage());
+        } catch (IOException e) {
+            LOG.warn("cannot write the console's chart history: {}", e.getMessage());
         }
     }
 

@@ -81,7 +81,7 @@ public final class LoginSessions {
     private Optional<KeyHolder> holder(String accessKeyId, String token) {
         try {
             return Optional.of(identities.holderOf(accessKeyId, token));
-        } catch (IamException unknown) {
+        } catch (IamException e) {
             return Optional.empty();
         }
     }
@@ -146,9 +146,9 @@ public final class LoginSessions {
             List<ConsoleSession> all = files.list(ofUser);
             all.sort(Comparator.comparing(ConsoleSession::used).reversed());
             for (ConsoleSession old : all.stream().skip(MAX_SESSIONS_PER_USER).toList()) files.delete(old.id());
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             // The next login will evict them.
-            LOG.debug("failed to evict old sessions", unreachable);
+            LOG.debug("failed to evict old sessions", e);
         }
     }
 
@@ -216,8 +216,8 @@ public final class LoginSessions {
     private void endQuietly(String id) {
         try {
             end(id);
-        } catch (IOException unreachable) {
-            LOG.debug("failed to delete an invalid session from the filer", unreachable);
+        } catch (IOException e) {
+            LOG.debug("failed to delete an invalid session from the filer", e);
         }
     }
 

@@ -90,7 +90,7 @@ record SessionCookie(String value) {
                     Arrays.copyOf(both, IV_BYTES),
                     Arrays.copyOfRange(both, IV_BYTES, both.length));
             return Optional.of(new String(text, UTF_8));
-        } catch (IllegalArgumentException tampered) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
@@ -103,16 +103,16 @@ record SessionCookie(String value) {
                     new SecretKeySpec(hmac(value, "kelp-console-renewal"), "AES"),
                     new GCMParameterSpec(TAG_BITS, iv));
             return cipher.doFinal(text);
-        } catch (GeneralSecurityException tampered) {
-            throw new IllegalArgumentException("the data was not encrypted with this cookie", tampered);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException("the data was not encrypted with this cookie", e);
         }
     }
 
     private static byte[] sha256(String text) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("SHA-256 is required on every Java platform", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("SHA-256 is required on every Java platform", e);
         }
     }
 
@@ -121,8 +121,8 @@ record SessionCookie(String value) {
             Mac mac = Mac.getInstance("HmacSHA256");
             mac.init(new SecretKeySpec(key.getBytes(UTF_8), "HmacSHA256"));
             return mac.doFinal(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("HmacSHA256 is required on every Java platform", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("HmacSHA256 is required on every Java platform", e);
         }
     }
 

@@ -66,15 +66,15 @@ final class SessionFiles {
         Thread.ofVirtual().name("kelp-console-session").start(task);
         try {
             return task.get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException failed) {
+        } catch (TimeoutException | ExecutionException e) {
             isUnreachable.set(true);
             probe();
             throw new IOException(
-                    failed instanceof TimeoutException
+                    e instanceof TimeoutException
                             ? "the filer did not respond within " + TIMEOUT.toSeconds() + " s"
-                            : String.valueOf(requireNonNull(failed.getCause()).getMessage()),
-                    failed);
-        } catch (InterruptedException interrupted) {
+                            : String.valueOf(requireNonNull(e.getCause()).getMessage()),
+                    e);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for the filer");
         }
@@ -87,8 +87,8 @@ final class SessionFiles {
             try {
                 files.find(ConsoleSession.DIRECTORY);
                 isUnreachable.set(false);
-            } catch (IOException unreachable) {
-                LOG.debug("the filer is still unreachable", unreachable);
+            } catch (IOException e) {
+                LOG.debug("the filer is still unreachable", e);
             } finally {
                 isProbing.set(false);
             }
@@ -110,9 +110,8 @@ final class SessionFiles {
             if (found.isPresent()) remember(found.get(), true);
             else cache.remove(id);
             return found;
-        } catch (IOException unreachable) {
-            LOG.debug(
-                    "session lookup in the filer failed; falling back to this console's cached sessions", unreachable);
+        } catch (IOException e) {
+            LOG.debug("session lookup in the filer failed; falling back to this console's cached sessions", e);
             return before.map(CachedSession::session);
         }
     }
@@ -127,11 +126,11 @@ final class SessionFiles {
         remember(session, false);
         try {
             put(session);
-        } catch (IOException unreachable) {
+        } catch (IOException e) {
             LOG.warn(
                     "the session of {} is valid only on this console because the filer is unreachable: {}",
                     session.user(),
-                    unreachable.getMessage());
+                    e.getMessage());
         }
     }
 
@@ -157,8 +156,8 @@ final class SessionFiles {
                     changes.put(path(id), change.apply(now.get()).file());
                 return now;
             }));
-        } catch (IOException unreachable) {
-            LOG.debug("failed to store a session update in the filer: {}", unreachable.getMessage());
+        } catch (IOException e) {
+            LOG.debug("failed to store a session update in the filer: {}", e.getMessage());
         }
     }
 

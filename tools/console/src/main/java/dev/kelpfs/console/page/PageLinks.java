@@ -26,7 +26,7 @@ public final class PageLinks {
     public static String key(String field) {
         try {
             return URLDecoder.decode(field, UTF_8);
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             throw new HttpException(400, "the key must be URL-encoded, got " + field);
         }
     }

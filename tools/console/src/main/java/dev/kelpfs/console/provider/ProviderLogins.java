@@ -97,12 +97,12 @@ public final class ProviderLogins implements LoginRenewal {
         if (provider.isEmpty() || renewal.isEmpty()) return Optional.empty();
         try {
             return Optional.of(grant(provider.get(), flow.renew(provider.get().client(), renewal), request));
-        } catch (TokenException rejected) {
-            if (rejected.problem() == TokenProblem.NO_KEYS) throw new IOException(rejected.getMessage(), rejected);
-            LOG.info("ending session because {} rejected its renewal: {}", loginMethod, rejected.getMessage());
+        } catch (TokenException e) {
+            if (e.problem() == TokenProblem.NO_KEYS) throw new IOException(e.getMessage(), e);
+            LOG.info("ending session because {} rejected its renewal: {}", loginMethod, e.getMessage());
             return Optional.empty();
-        } catch (IamException rejected) {
-            LOG.info("ending {} session: {}", loginMethod, rejected.getMessage());
+        } catch (IamException e) {
+            LOG.info("ending {} session: {}", loginMethod, e.getMessage());
             return Optional.empty();
         }
     }

@@ -105,8 +105,8 @@ public final class ProviderPages {
                             "Set-Cookie",
                             cookie() + "=" + value + "; HttpOnly; SameSite=Lax; Max-Age=" + 60 * MINUTES
                                     + (outcome.isSecure(request) ? "; Secure" : ""));
-        } catch (IOException unreachable) {
-            return outcome.reject(502, unreachable(provider.get(), unreachable));
+        } catch (IOException e) {
+            return outcome.reject(502, unreachable(provider.get(), e));
         }
     }
 
@@ -169,15 +169,15 @@ public final class ProviderPages {
         }
         try {
             return outcome.begin(request, logins.finish(provider.get(), attempt.get(), code, request));
-        } catch (TokenException rejected) {
-            return outcome.reject(403, provider.get().title() + ": " + rejected.getMessage());
-        } catch (IamException rejected) {
+        } catch (TokenException e) {
+            return outcome.reject(403, provider.get().title() + ": " + e.getMessage());
+        } catch (IamException e) {
             return outcome.reject(
                     403,
                     provider.get().title() + " authenticated you, but you are not authorized to use this console: "
-                            + rejected.reason());
-        } catch (IOException unreachable) {
-            return outcome.reject(502, unreachable(provider.get(), unreachable));
+                            + e.reason());
+        } catch (IOException e) {
+            return outcome.reject(502, unreachable(provider.get(), e));
         }
     }
 
@@ -185,7 +185,7 @@ public final class ProviderPages {
         try {
             return Optional.of(new LoginAttempt(
                     secret, URI.create(new String(Base64.getUrlDecoder().decode(callback), UTF_8))));
-        } catch (IllegalArgumentException tampered) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

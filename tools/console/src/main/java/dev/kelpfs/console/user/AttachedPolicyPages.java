@@ -117,7 +117,7 @@ final class AttachedPolicyPages {
                 if (attached.contains(policy.text("Arn"))) continue;
                 options.add(Html.of("<option value=\"{}\">{}", policy.text("Arn"), policy.text("PolicyName")));
             }
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             return Html.NONE;
         }
         return Html.of("""

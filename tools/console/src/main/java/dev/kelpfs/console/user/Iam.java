@@ -68,8 +68,8 @@ public final class Iam {
         try {
             return parse(api.respond(
                     new Call(Service.IAM, action, new CallParameters(form), signer, context::conditionKey), "console"));
-        } catch (IamException rejected) {
-            throw new HttpException(rejected.status(), String.valueOf(rejected.getMessage()));
+        } catch (IamException e) {
+            throw new HttpException(e.status(), String.valueOf(e.getMessage()));
         }
     }
 
@@ -86,8 +86,8 @@ public final class Iam {
             return new Part(factory.newDocumentBuilder()
                     .parse(new ByteArrayInputStream(document.getBytes(UTF_8)))
                     .getDocumentElement());
-        } catch (ParserConfigurationException | SAXException malformed) {
-            throw new IllegalStateException("the IAM response is not valid XML", malformed);
+        } catch (ParserConfigurationException | SAXException e) {
+            throw new IllegalStateException("the IAM response is not valid XML", e);
         }
     }
 }

@@ -67,7 +67,7 @@ final class KeyPages {
             String time = iam.call(context, "GetAccessKeyLastUsed", "AccessKeyId", key)
                     .text("LastUsedDate");
             return time.isEmpty() ? Html.of("<span class=\"quiet\">Never</span>") : Amounts.time(Instant.parse(time));
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             return Html.of("–");
         }
     }

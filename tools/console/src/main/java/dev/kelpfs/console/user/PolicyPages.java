@@ -158,10 +158,10 @@ final class PolicyPages {
         context.audit("policy " + arn + " updated: " + document);
         try {
             addVersion(context, arn, document);
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             // IAM keeps a limited number of versions. Delete the oldest only once the new document has passed
             // validation.
-            if (rejected.status() != CONFLICT) throw rejected;
+            if (e.status() != CONFLICT) throw e;
             deleteOldestVersion(context, arn);
             addVersion(context, arn, document);
         }

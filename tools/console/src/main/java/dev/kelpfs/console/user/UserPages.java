@@ -95,12 +95,11 @@ public final class UserPages {
                         user.text("Arn")));
             }
             next = page.text("Marker");
-        } catch (HttpException rejected) {
+        } catch (HttpException e) {
             // Users who cannot list users can still view their own page.
             boolean isUser = context.session().identity().principal().isUser();
-            if (rejected.status() == 403)
-                return PageContext.redirect(isUser ? link(ownName(context.session())) : "sessions");
-            throw rejected;
+            if (e.status() == 403) return PageContext.redirect(isUser ? link(ownName(context.session())) : "sessions");
+            throw e;
         }
         return context.show(
                 "Users",
@@ -135,7 +134,7 @@ public final class UserPages {
         try {
             return Optional.of(
                     link(iam.call(context, "GetUser", "UserName", name).text("UserName")));
-        } catch (HttpException unknown) {
+        } catch (HttpException e) {
             return Optional.empty();
         }
     }

@@ -43,8 +43,8 @@ public record RejectedRequest(Instant time, String who, String what, EntryPath p
                     key.isEmpty() ? bucket : EntryPath.parse(bucket + "/" + key),
                     request.path("code").asString(""),
                     request.path("reason").asString("")));
-        } catch (JacksonException | DateTimeException | IllegalArgumentException corrupt) {
-            throw new IOException("cannot read the stored record of request " + id, corrupt);
+        } catch (JacksonException | DateTimeException | IllegalArgumentException e) {
+            throw new IOException("cannot read the stored record of request " + id, e);
         }
     }
 

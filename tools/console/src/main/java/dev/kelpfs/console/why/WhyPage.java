@@ -80,8 +80,8 @@ public final class WhyPage {
     private Html findings(LoginSession session, String where, String user) throws IOException {
         try {
             return findings(session, checks.of(path(where), user), where, user);
-        } catch (EntryPathException invalid) {
-            throw new HttpException(400, String.valueOf(invalid.getMessage()));
+        } catch (EntryPathException e) {
+            throw new HttpException(400, String.valueOf(e.getMessage()));
         }
     }
 

@@ -222,8 +222,8 @@ public final class WriteChecks {
                     ? content.readAllBytes()
                     : file.get().getContent().toByteArray();
             JsonFormat.parser().ignoringUnknownFields().merge(new String(text, UTF_8), rules);
-        } catch (InvalidProtocolBufferException corrupt) {
-            throw new IOException("cannot parse the rules in " + RULES + ": " + corrupt.getMessage(), corrupt);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException("cannot parse the rules in " + RULES + ": " + e.getMessage(), e);
         }
         return rules.getLocationsList().stream()
                 .filter(rule -> path.toString().startsWith(rule.getLocationPrefix())
@@ -239,8 +239,8 @@ public final class WriteChecks {
         long used;
         try {
             used = Sizes.ofCollection(ClusterTopology.fetch(masters), bucket.getName());
-        } catch (ServerCallException unreachable) {
-            return Check.unknown(question, "cannot get the bucket size from the masters: " + unreachable.getMessage());
+        } catch (ServerCallException e) {
+            return Check.unknown(question, "cannot get the bucket size from the masters: " + e.getMessage());
         }
         String of = Amounts.bytes(used) + " of " + Amounts.bytes(bucket.getQuota()) + " used";
         return used < bucket.getQuota()
@@ -266,7 +266,7 @@ public final class WriteChecks {
                 .build();
         try {
             AssignResponse response =
-                    masters.callLeader("volume assignment", MasterRpc.SHORT, stub -> stub.assign(request));
+                    masters.callLeader("volume assignment", MasterRpc.SHORT_TIMEOUT, stub -> stub.assign(request));
             if (response.getError().isEmpty()) {
                 return Check.good(
                         question,
@@ -275,11 +275,8 @@ public final class WriteChecks {
             }
             return Check.bad(question, cause(response.getError()), "Check the Servers and Volumes pages")
                     .with(SERVERS);
-        } catch (ServerCallException rejected) {
-            return Check.bad(
-                            question,
-                            cause(String.valueOf(rejected.getMessage())),
-                            "Check the Servers and Volumes pages")
+        } catch (ServerCallException e) {
+            return Check.bad(question, cause(String.valueOf(e.getMessage())), "Check the Servers and Volumes pages")
                     .with(SERVERS);
         }
     }

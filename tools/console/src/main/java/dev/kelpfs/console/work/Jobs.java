@@ -85,7 +85,7 @@ public final class Jobs {
         try {
             while (job.result().isEmpty() && environment.ticker().since(start).compareTo(WAIT_TIMEOUT) < 0)
                 environment.ticker().sleep(POLL_INTERVAL);
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
         if (job.result().isEmpty())
@@ -109,10 +109,10 @@ public final class Jobs {
                     environment.random(),
                     environment.clock());
             isDone = new Shell(options, context, channels).run();
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException unreadable) {
-            throw new IllegalStateException("unexpected I/O error on in-memory input", unreadable);
+        } catch (IOException e) {
+            throw new IllegalStateException("unexpected I/O error on in-memory input", e);
         } finally {
             job.end(isDone, environment.clock().instant());
             onFinished.accept(job);

@@ -77,8 +77,8 @@ public final class RepairPages {
             String result = masters.changeRepairs(request.build());
             return context.done(
                     Character.toUpperCase(result.charAt(0)) + result.substring(1) + " (" + command + ")", "repairs");
-        } catch (ServerCallException rejected) {
-            throw new HttpException(409, String.valueOf(rejected.getMessage()));
+        } catch (ServerCallException e) {
+            throw new HttpException(409, String.valueOf(e.getMessage()));
         } finally {
             changed.run();
         }

@@ -45,12 +45,12 @@ public final class AdminLock implements AutoCloseable {
      * Shift that extracts the upper 32 bits of the lock token. A Kelp master keeps these bits unchanged until another
      * client acquires the lock.
      */
-    private static final int HOLD_SHIFT = 32;
+    private static final int HOLDER_ID_SHIFT = 32;
 
     private final MasterRpc masters;
     private final String clientName;
     private final Ticker ticker;
-    private final Sleeper pause;
+    private final Sleeper sleeper;
 
     /** Serializes renewals. If two ran concurrently, the response that arrived last could carry the older lease. */
     private final ReentrantLock renewal = new ReentrantLock();
@@ -68,7 +68,7 @@ public final class AdminLock implements AutoCloseable {
     private String message = "";
     /** Error message of the last renewal; empty if it succeeded. */
     @GuardedBy("this")
-    private String problem = "";
+    private String lastRenewalError = "";
 
     /**
      * A lease granted by the master.
@@ -81,7 +81,7 @@ public final class AdminLock implements AutoCloseable {
         }
 
         boolean continues(Lease before) {
-            return token >>> HOLD_SHIFT == before.token >>> HOLD_SHIFT;
+            return token >>> HOLDER_ID_SHIFT == before.token >>> HOLDER_ID_SHIFT;
         }
     }
 
@@ -90,11 +90,11 @@ public final class AdminLock implements AutoCloseable {
      *
      * @param clientName holder name shown to other clients
      */
-    public AdminLock(MasterRpc masters, String clientName, Ticker ticker, Sleeper pause) {
+    public AdminLock(MasterRpc masters, String clientName, Ticker ticker, Sleeper sleeper) {
         this.masters = masters;
         this.clientName = clientName;
         this.ticker = ticker;
-        this.pause = pause;
+        this.sleeper = sleeper;
     }
 
     /** Returns whether the lock is definitely held. */
@@ -109,7 +109,8 @@ public final class AdminLock implements AutoCloseable {
 
     /** Returns the error message, with advice, for a command that has lost the lock. */
     public synchronized String lossMessage() {
-        return "the admin lock was lost: it was not renewed in time" + (problem.isEmpty() ? "" : " (" + problem + ")")
+        return "the admin lock was lost: it was not renewed in time"
+                + (lastRenewalError.isEmpty() ? "" : " (" + lastRenewalError + ")")
                 + " and another client may have acquired it; run lock and retry the command";
     }
 
@@ -127,9 +128,9 @@ public final class AdminLock implements AutoCloseable {
                 if (now == null) return false;
                 if (now.isValid(ticker.nanos() + MIN_REMAINING.toNanos())) return true;
                 if (ticker.since(startNanos).compareTo(RENEWAL_TIMEOUT) >= 0) return false;
-                if (!renew(now, CALL_TIMEOUT)) pause.sleep(RETRY_AFTER);
+                if (!renew(now, CALL_TIMEOUT)) sleeper.sleep(RETRY_AFTER);
             }
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
@@ -159,14 +160,14 @@ public final class AdminLock implements AutoCloseable {
                     lease = granted;
                     lost = false;
                 }
-            } catch (ServerCallException rejected) {
-                if (rejected.code() == Status.Code.UNAVAILABLE) throw rejected;
+            } catch (ServerCallException e) {
+                if (e.code() == Status.Code.UNAVAILABLE) throw e;
                 String holder = holder().orElse("");
-                if (holder.isEmpty() && rejected.code() != Status.Code.UNKNOWN) throw rejected;
+                if (holder.isEmpty() && e.code() != Status.Code.UNKNOWN) throw e;
                 if (!holder.equals(lastReported) && !holder.isEmpty())
                     onStatus.accept("waiting for the lock, currently held by " + holder);
                 lastReported = holder.isEmpty() ? lastReported : holder;
-                pause.sleep(RETRY_AFTER);
+                sleeper.sleep(RETRY_AFTER);
             }
         }
         if (!lastReported.isEmpty()) onStatus.accept("lock acquired");
@@ -177,8 +178,8 @@ public final class AdminLock implements AutoCloseable {
     public Optional<String> holder() throws ServerCallException {
         GetAdminLockStatusRequest request =
                 GetAdminLockStatusRequest.newBuilder().setLockName(NAME).build();
-        GetAdminLockStatusResponse status =
-                masters.callLeader("lock status request", MasterRpc.SHORT, stub -> stub.getAdminLockStatus(request));
+        GetAdminLockStatusResponse status = masters.callLeader(
+                "lock status request", MasterRpc.SHORT_TIMEOUT, stub -> stub.getAdminLockStatus(request));
         if (!status.getIsLocked()) return Optional.empty();
         return Optional.of(
                 status.getClientName() + (status.getMessage().isEmpty() ? "" : " (" + status.getMessage() + ")"));
@@ -209,11 +210,11 @@ public final class AdminLock implements AutoCloseable {
         try {
             Duration wait = RENEW_AFTER;
             while (true) {
-                pause.sleep(wait);
+                sleeper.sleep(wait);
                 Lease now = current();
                 wait = now == null || renew(now, Duration.ZERO) ? RENEW_AFTER : RETRY_AFTER;
             }
-        } catch (InterruptedException released) {
+        } catch (InterruptedException e) {
             // The lock was released.
         }
     }
@@ -233,10 +234,10 @@ public final class AdminLock implements AutoCloseable {
                 replace(before, request(false));
                 setProblem("");
                 return true;
-            } catch (ServerCallException failed) {
-                LOG.debug("{}", failed.getMessage());
-                setProblem(String.valueOf(failed.getMessage()));
-                boolean rejected = ErrorCode.of(failed) == ErrorCode.LOCK_HELD;
+            } catch (ServerCallException e) {
+                LOG.debug("{}", e.getMessage());
+                setProblem(String.valueOf(e.getMessage()));
+                boolean rejected = ErrorCode.of(e) == ErrorCode.LOCK_HELD;
                 if (rejected) lose(before);
                 return rejected;
             }
@@ -246,7 +247,7 @@ public final class AdminLock implements AutoCloseable {
     }
 
     private synchronized void setProblem(String failure) {
-        problem = failure;
+        lastRenewalError = failure;
     }
 
     private void replace(Lease before, Lease renewed) throws ServerCallException {
@@ -306,7 +307,7 @@ public final class AdminLock implements AutoCloseable {
         stopping.interrupt();
         try {
             stopping.join(CALL_TIMEOUT);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -316,8 +317,8 @@ public final class AdminLock implements AutoCloseable {
     public void close() {
         try {
             release();
-        } catch (ServerCallException failed) {
-            LOG.debug("{}", failed.getMessage());
+        } catch (ServerCallException e) {
+            LOG.debug("{}", e.getMessage());
         }
     }
 }

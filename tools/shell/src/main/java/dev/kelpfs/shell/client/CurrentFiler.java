@@ -79,29 +79,29 @@ public final class CurrentFiler implements AutoCloseable {
      * @param knownStores the result of {@link MasterRpc#filers}; if it is empty, the masters are queried for the
      *     connected filers
      */
-    public List<ServerAddress> others(List<KnownNames> remembered) throws ServerCallException {
-        GetFilerConfigurationResponse own = filers.send(
+    public List<ServerAddress> others(List<KnownNames> knownStores) throws ServerCallException {
+        GetFilerConfigurationResponse configuration = filers.send(
                 "configuration request",
                 address(),
-                MasterRpc.SHORT,
+                MasterRpc.SHORT_TIMEOUT,
                 stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
-        if (!remembered.isEmpty()) {
+        if (!knownStores.isEmpty()) {
             // SeaweedFS filers do not report a store id. They replicate metadata among themselves within a group, but a
             // Kelp filer may not have their metadata.
             boolean isKelp =
-                    remembered.stream().anyMatch(names -> names.getFiler().getStore() == own.getSignature());
-            return remembered.stream()
+                    knownStores.stream().anyMatch(names -> names.getFiler().getStore() == configuration.getSignature());
+            return knownStores.stream()
                     .filter(KnownNames::getServed)
                     .map(KnownNames::getFiler)
                     .filter(filer -> filer.getStore() == 0
-                            ? isKelp || !filer.getGroup().equals(own.getFilerGroup())
-                            : filer.getStore() != own.getSignature())
+                            ? isKelp || !filer.getGroup().equals(configuration.getFilerGroup())
+                            : filer.getStore() != configuration.getSignature())
                     .map(filer -> ServerAddress.parse(filer.getAddress()))
                     .toList();
         }
-        List<ServerAddress> same = ofGroup(own.getFilerGroup());
+        List<ServerAddress> sameGroup = ofGroup(configuration.getFilerGroup());
         return ofGroup(ALL_GROUPS).stream()
-                .filter(filer -> same.stream().noneMatch(filer::isSameServer))
+                .filter(filer -> sameGroup.stream().noneMatch(filer::isSameServer))
                 .toList();
     }
 
@@ -111,7 +111,7 @@ public final class CurrentFiler implements AutoCloseable {
                 .setFilerGroup(groupName)
                 .build();
         return masters
-                .callLeader("listing filers", MasterRpc.SHORT, stub -> stub.listClusterNodes(request))
+                .callLeader("listing filers", MasterRpc.SHORT_TIMEOUT, stub -> stub.listClusterNodes(request))
                 .getClusterNodesList()
                 .stream()
                 .map(node -> ServerAddress.parse(node.getAddress()))
@@ -127,11 +127,11 @@ public final class CurrentFiler implements AutoCloseable {
             filers.send(
                     "configuration request",
                     filer,
-                    MasterRpc.SHORT,
+                    MasterRpc.SHORT_TIMEOUT,
                     stub -> stub.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
-        } catch (ServerCallException failed) {
+        } catch (ServerCallException e) {
             // A filer that is still starting refuses connections; the client retries for a while.
-            if (failed.code() != Status.Code.UNAVAILABLE) throw failed;
+            if (e.code() != Status.Code.UNAVAILABLE) throw e;
         }
     }
 

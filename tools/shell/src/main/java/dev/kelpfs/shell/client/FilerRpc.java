@@ -29,8 +29,8 @@ public final class FilerRpc {
         try {
             return request.apply(SeaweedFilerGrpc.newBlockingStub(channels.to(filer))
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of(operation, "filer " + filer, failed);
+        } catch (StatusRuntimeException e) {
+            throw ServerCallException.of(operation, "filer " + filer, e);
         }
     }
 }

@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MasterRpc {
     /** Timeout for read-only calls. */
-    public static final Duration SHORT = Duration.ofSeconds(10);
+    public static final Duration SHORT_TIMEOUT = Duration.ofSeconds(10);
     /** Timeout for calls in which the master drives work on volume servers. */
-    public static final Duration LONG = Duration.ofHours(12);
+    public static final Duration LONG_TIMEOUT = Duration.ofHours(12);
 
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(3);
     /**
@@ -73,7 +73,7 @@ public final class MasterRpc {
 
     /** Returns the current leader. */
     public ServerAddress leader() throws ServerCallException {
-        callLeader("leader lookup", SHORT, MasterRpc::configuration);
+        callLeader("leader lookup", SHORT_TIMEOUT, MasterRpc::configuration);
         ServerAddress found = leader;
         if (found == null) throw noLeader(null);
         return found;
@@ -94,13 +94,14 @@ public final class MasterRpc {
             Optional<ServerAddress> found = find();
             if (found.isPresent()) {
                 try {
-                    if (callTimeout.compareTo(SHORT) > 0) once(found.get(), SHORT, MasterRpc::configuration);
-                    return once(found.get(), callTimeout, call);
-                } catch (StatusRuntimeException failed) {
+                    if (callTimeout.compareTo(SHORT_TIMEOUT) > 0)
+                        callOnce(found.get(), SHORT_TIMEOUT, MasterRpc::configuration);
+                    return callOnce(found.get(), callTimeout, call);
+                } catch (StatusRuntimeException e) {
                     boolean shouldFailOver =
-                            failed.getStatus().getCode() == Status.Code.UNAVAILABLE || NotLeader.is(failed.getStatus());
-                    if (!shouldFailOver) throw ServerCallException.of(operation, "master " + found.get(), failed);
-                    last = failed;
+                            e.getStatus().getCode() == Status.Code.UNAVAILABLE || NotLeader.is(e.getStatus());
+                    if (!shouldFailOver) throw ServerCallException.of(operation, "master " + found.get(), e);
+                    last = e;
                     leader = null;
                 }
             }
@@ -114,10 +115,10 @@ public final class MasterRpc {
             throws ServerCallException {
         ServerAddress master = find().orElseThrow(() -> noLeader(null));
         try {
-            return once(master, callTimeout, call);
-        } catch (StatusRuntimeException failed) {
+            return callOnce(master, callTimeout, call);
+        } catch (StatusRuntimeException e) {
             leader = null;
-            throw ServerCallException.of(operation, "master " + master, failed);
+            throw ServerCallException.of(operation, "master " + master, e);
         }
     }
 
@@ -126,9 +127,9 @@ public final class MasterRpc {
             String operation, ServerAddress master, Duration callTimeout, Function<SeaweedBlockingStub, A> call)
             throws ServerCallException {
         try {
-            return once(master, callTimeout, call);
-        } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of(operation, "master " + master, failed);
+            return callOnce(master, callTimeout, call);
+        } catch (StatusRuntimeException e) {
+            throw ServerCallException.of(operation, "master " + master, e);
         }
     }
 
@@ -141,9 +142,9 @@ public final class MasterRpc {
             return Optional.of(MastersGrpc.newBlockingStub(channels.to(master))
                     .withDeadlineAfter(PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .health(HealthRequest.getDefaultInstance()));
-        } catch (StatusRuntimeException failed) {
-            if (failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
-            throw ServerCallException.of("health check", "master " + master, failed);
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return Optional.empty();
+            throw ServerCallException.of("health check", "master " + master, e);
         }
     }
 
@@ -207,8 +208,8 @@ public final class MasterRpc {
                     .withDeadlineAfter(CHANGE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .changeRepairs(request)
                     .getResult();
-        } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of("changing the repair settings", "master " + master, failed);
+        } catch (StatusRuntimeException e) {
+            throw ServerCallException.of("changing the repair settings", "master " + master, e);
         }
     }
 
@@ -216,15 +217,15 @@ public final class MasterRpc {
         ServerAddress master = leader();
         try {
             return MastersGrpc.newBlockingStub(channels.to(master))
-                    .withDeadlineAfter(SHORT.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .forgetServer(request)
                     .getVolumes();
-        } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of("removing " + request.getServer(), "master " + master, failed);
+        } catch (StatusRuntimeException e) {
+            throw ServerCallException.of("removing " + request.getServer(), "master " + master, e);
         }
     }
 
-    private <A> A once(ServerAddress master, Duration callTimeout, Function<SeaweedBlockingStub, A> call) {
+    private <A> A callOnce(ServerAddress master, Duration callTimeout, Function<SeaweedBlockingStub, A> call) {
         return call.apply(SeaweedGrpc.newBlockingStub(channels.to(master))
                 .withDeadlineAfter(callTimeout.toMillis(), TimeUnit.MILLISECONDS));
     }
@@ -244,20 +245,20 @@ public final class MasterRpc {
         if (before != null) return Optional.of(before);
         for (ServerAddress master : known) {
             try {
-                String advertised =
-                        once(master, PROBE_TIMEOUT, MasterRpc::configuration).getLeader();
+                String advertised = callOnce(master, PROBE_TIMEOUT, MasterRpc::configuration)
+                        .getLeader();
                 if (advertised.isEmpty()) continue;
                 // With a single master, keep the configured address even if the master advertises a different host
                 // name.
                 ServerAddress found = ServerAddress.parse(advertised);
-                boolean only = known.size() == 1 && found.httpPort() == master.httpPort();
-                leader = only ? master : found;
-                return Optional.of(only ? master : found);
-            } catch (StatusRuntimeException failed) {
-                Status.Code code = failed.getStatus().getCode();
+                boolean isOnlyMaster = known.size() == 1 && found.httpPort() == master.httpPort();
+                leader = isOnlyMaster ? master : found;
+                return Optional.of(isOnlyMaster ? master : found);
+            } catch (StatusRuntimeException e) {
+                Status.Code code = e.getStatus().getCode();
                 boolean isDenied = code == Status.Code.UNAUTHENTICATED || code == Status.Code.PERMISSION_DENIED;
-                if (isDenied) throw ServerCallException.of("leader lookup", "master " + master, failed);
-            } catch (IllegalArgumentException next) {
+                if (isDenied) throw ServerCallException.of("leader lookup", "master " + master, e);
+            } catch (IllegalArgumentException e) {
                 // Another master may know the leader.
             }
         }
@@ -276,9 +277,9 @@ public final class MasterRpc {
     private void sleep() throws ServerCallException {
         try {
             sleeper.sleep(RETRY_BACKOFF);
-        } catch (InterruptedException stopped) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ServerCallException("interrupted", Status.Code.CANCELLED, stopped);
+            throw new ServerCallException("interrupted", Status.Code.CANCELLED, e);
         }
     }
 }

@@ -30,15 +30,15 @@ public final class VolumeServerRpc {
             throws ServerCallException {
         try {
             ManagedChannel channel = channels.to(server);
-            if (timeout.compareTo(MasterRpc.SHORT) > 0) {
+            if (timeout.compareTo(MasterRpc.SHORT_TIMEOUT) > 0) {
                 VolumeServerGrpc.newBlockingStub(channel)
-                        .withDeadlineAfter(MasterRpc.SHORT.toMillis(), TimeUnit.MILLISECONDS)
+                        .withDeadlineAfter(MasterRpc.SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance());
             }
             return call.apply(VolumeServerGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of(operation, "volume server " + server, failed);
+        } catch (StatusRuntimeException e) {
+            throw ServerCallException.of(operation, "volume server " + server, e);
         }
     }
 }

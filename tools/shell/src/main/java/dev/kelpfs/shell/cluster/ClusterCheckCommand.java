@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class ClusterCheckCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORMAT));
     /** Disk type that filers write their logs to. */
-    private static final String LOG_DISKS = "hdd";
+    private static final String LOG_DISK_TYPE = "hdd";
 
     /**
      * The results of the check.
@@ -71,10 +71,10 @@ public final class ClusterCheckCommand implements ShellCommand {
         ClusterTopology topology;
         try {
             topology = ClusterTopology.fetch(session.masters());
-        } catch (ServerCallException failed) {
-            if (failed.code() != Status.Code.UNAVAILABLE) throw failed;
-            printWithoutLeader(run, json, failed);
-            throw failed;
+        } catch (ServerCallException e) {
+            if (e.code() != Status.Code.UNAVAILABLE) throw e;
+            printWithoutLeader(run, json, e);
+            throw e;
         }
         List<String> filers = Members.of(session.masters(), ServerKind.FILER.wireName(), session.filerGroup()).stream()
                 .map(Members.Member::address)
@@ -131,9 +131,9 @@ public final class ClusterCheckCommand implements ShellCommand {
                 .forEach(disk -> problems.add(
                         "disks of type " + disk.type() + " have no volume slots (the maximum is 0); see -max"));
         boolean logDisks =
-                topology.usage().stream().anyMatch(disk -> disk.type().equals(LOG_DISKS) && disk.maxVolumes() > 0);
+                topology.usage().stream().anyMatch(disk -> disk.type().equals(LOG_DISK_TYPE) && disk.maxVolumes() > 0);
         if (hasFilers && !logDisks) {
-            problems.add("no volume slots on " + LOG_DISKS + " disks, which filers need for their logs");
+            problems.add("no volume slots on " + LOG_DISK_TYPE + " disks, which filers need for their logs");
         }
         return problems;
     }
@@ -145,8 +145,8 @@ public final class ClusterCheckCommand implements ShellCommand {
                 .toList();
         all(pinger, ServerKind.MASTER, masters, ServerKind.VOLUME_SERVER, servers);
         for (String master : masters) {
-            for (String other : masters) {
-                if (!other.equals(master)) pinger.ping(ServerKind.MASTER, master, ServerKind.MASTER, other);
+            for (String target : masters) {
+                if (!target.equals(master)) pinger.ping(ServerKind.MASTER, master, ServerKind.MASTER, target);
             }
         }
         all(pinger, ServerKind.VOLUME_SERVER, servers, ServerKind.MASTER, masters);
@@ -156,8 +156,8 @@ public final class ClusterCheckCommand implements ShellCommand {
     }
 
     private static void all(Pinger pinger, ServerKind fromKind, List<String> from, ServerKind toKind, List<String> to) {
-        for (String one : from) {
-            for (String other : to) pinger.ping(fromKind, one, toKind, other);
+        for (String source : from) {
+            for (String target : to) pinger.ping(fromKind, source, toKind, target);
         }
     }
 }

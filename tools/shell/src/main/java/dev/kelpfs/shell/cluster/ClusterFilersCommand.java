@@ -118,20 +118,19 @@ public final class ClusterFilersCommand implements ShellCommand {
                 replication.forget(ServerAddress.parse(filer.address()), evicted);
                 run.out().println(filer.address() + " evicted filer " + evicted);
                 isKnown = true;
-            } catch (ServerCallException rejected) {
+            } catch (ServerCallException e) {
                 // Ignore NOT_FOUND: this filer may have joined after the evicted one left, or an earlier attempt
                 // already evicted it here.
-                if (rejected.code() != Status.Code.NOT_FOUND) throw rejected;
+                if (e.code() != Status.Code.NOT_FOUND) throw e;
             }
         }
         try {
             // Also remove the filer from the masters, which track it to protect its data from deletion.
             run.session().masters().forgetFiler(evicted);
             isKnown = true;
-        } catch (ServerCallException unknown) {
+        } catch (ServerCallException e) {
             // SeaweedFS masters do not track filers.
-            if (unknown.code() != Status.Code.FAILED_PRECONDITION && unknown.code() != Status.Code.UNIMPLEMENTED)
-                throw unknown;
+            if (e.code() != Status.Code.FAILED_PRECONDITION && e.code() != Status.Code.UNIMPLEMENTED) throw e;
         }
         if (!isKnown) throw new CommandException("unknown filer " + evicted + "; it may already have been evicted");
     }
@@ -145,8 +144,8 @@ public final class ClusterFilersCommand implements ShellCommand {
                         other.getAddress(), other.getBehindMillis(), other.getApplied(), other.getProblem()));
             }
             return new Filer(address, follows, "");
-        } catch (ServerCallException unreachable) {
-            return new Filer(address, List.of(), String.valueOf(unreachable.getMessage()));
+        } catch (ServerCallException e) {
+            return new Filer(address, List.of(), String.valueOf(e.getMessage()));
         }
     }
 

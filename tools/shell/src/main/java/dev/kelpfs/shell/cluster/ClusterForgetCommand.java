@@ -49,7 +49,8 @@ public final class ClusterForgetCommand implements ShellCommand {
         run.rejectArguments();
         String filer = run.flags().text("filer");
         if (!filer.isEmpty()) {
-            if (run.flags().isGiven("node")) throw new CommandException("-node and -filer are mutually exclusive");
+            if (run.flags().isExplicitlySet("node"))
+                throw new CommandException("-node and -filer are mutually exclusive");
             run.session().masters().forgetFiler(filer);
             run.out().println("removed filer " + filer);
             return;

@@ -152,12 +152,12 @@ public final class ClusterPsCommand implements ShellCommand {
                     .send(
                             "status request",
                             node.server().get(),
-                            MasterRpc.SHORT,
+                            MasterRpc.SHORT_TIMEOUT,
                             stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance()))
                     .getVersion();
             return new Server(center, rack, node.address(), version, "");
-        } catch (ServerCallException unreachable) {
-            return new Server(center, rack, node.address(), "", String.valueOf(unreachable.getMessage()));
+        } catch (ServerCallException e) {
+            return new Server(center, rack, node.address(), "", String.valueOf(e.getMessage()));
         }
     }
 

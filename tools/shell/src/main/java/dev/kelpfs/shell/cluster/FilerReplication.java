@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Queries filers for their replication status and compares their metadata. */
 final class FilerReplication {
-    private static final long COMPARISON_HOURS = 24;
+    private static final long COMPARISON_TIMEOUT_HOURS = 24;
 
     private final RpcChannels channels;
 
@@ -32,20 +32,20 @@ final class FilerReplication {
     ReplicationStatus status(ServerAddress filer) throws ServerCallException {
         try {
             return FilerReplicationGrpc.newBlockingStub(channels.to(filer))
-                    .withDeadlineAfter(MasterRpc.SHORT.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(MasterRpc.SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .status(ReplicationStatusRequest.getDefaultInstance());
-        } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of("replication status request", "filer " + filer, failed);
+        } catch (StatusRuntimeException e) {
+            throw ServerCallException.of("replication status request", "filer " + filer, e);
         }
     }
 
     void forget(ServerAddress filer, String evicted) throws ServerCallException {
         try {
             FilerReplicationGrpc.newBlockingStub(channels.to(filer))
-                    .withDeadlineAfter(MasterRpc.SHORT.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(MasterRpc.SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .forget(ForgetFilerRequest.newBuilder().setFiler(evicted).build());
-        } catch (StatusRuntimeException failed) {
-            throw ServerCallException.of("evicting filer " + evicted, "filer " + filer, failed);
+        } catch (StatusRuntimeException e) {
+            throw ServerCallException.of("evicting filer " + evicted, "filer " + filer, e);
         }
     }
 
@@ -62,10 +62,10 @@ final class FilerReplication {
      *
      * @param limit maximum number of differences to return
      */
-    List<Difference> compare(ServerAddress one, ServerAddress other, String directory, int limit)
+    List<Difference> compare(ServerAddress first, ServerAddress other, String directory, int limit)
             throws ServerCallException {
         List<Difference> found = new ArrayList<>();
-        Digests left = new Digests(one, directory);
+        Digests left = new Digests(first, directory);
         Digests right = new Digests(other, directory);
         while (found.size() < limit && (left.next.isPresent() || right.next.isPresent())) {
             int order = left.next.isEmpty()
@@ -117,7 +117,7 @@ final class FilerReplication {
             Context before = call.attach();
             try {
                 this.digests = FilerReplicationGrpc.newBlockingStub(channels.to(filer))
-                        .withDeadlineAfter(COMPARISON_HOURS, TimeUnit.HOURS)
+                        .withDeadlineAfter(COMPARISON_TIMEOUT_HOURS, TimeUnit.HOURS)
                         .digests(request);
             } finally {
                 call.detach(before);
@@ -128,8 +128,8 @@ final class FilerReplication {
         void advance() throws ServerCallException {
             try {
                 next = digests.hasNext() ? Optional.of(digests.next()) : Optional.empty();
-            } catch (StatusRuntimeException failed) {
-                throw ServerCallException.of("metadata comparison", "filer " + filer, failed);
+            } catch (StatusRuntimeException e) {
+                throw ServerCallException.of("metadata comparison", "filer " + filer, e);
             }
         }
 

@@ -86,8 +86,8 @@ public record Health(
         for (ServerAddress master : all) {
             try {
                 masters.health(master).ifPresent(health -> reports.put(master, health));
-            } catch (ServerCallException failed) {
-                unreachable.put(master, String.valueOf(failed.getMessage()));
+            } catch (ServerCallException e) {
+                unreachable.put(master, String.valueOf(e.getMessage()));
             }
         }
         return of(new Responses(reports, unreachable));
@@ -125,8 +125,8 @@ public record Health(
         down.forEach(server -> problems.add("volume server " + server
                 + "; restart it, or check its host and network; if it is permanently gone, run cluster.forget -node="
                 + server.server()));
-        int more = known.getDownInAll() - down.size();
-        if (more > 0) problems.add(more + " more volume servers are down");
+        int unlisted = known.getDownInAll() - down.size();
+        if (unlisted > 0) problems.add(unlisted + " more volume servers are down");
         known.getHeldBackList().forEach(server -> problems.add(describeHeldBack(server)));
         known.getConflictsList()
                 .forEach(conflict -> problems.add(conflict
@@ -156,10 +156,10 @@ public record Health(
     private static String describe(IncompleteServer server) {
         String named =
                 server.getVolumesList().stream().map(Integer::toUnsignedString).collect(Collectors.joining(", "));
-        int more = server.getVolumesInAll() - server.getVolumesCount();
+        int unlisted = server.getVolumesInAll() - server.getVolumesCount();
         return "volume server " + server.getServer() + " has been missing "
                 + (server.getVolumesInAll() == 1 ? "volume " : "volumes ") + named
-                + (more > 0 ? " and " + more + " more" : "") + " since "
+                + (unlisted > 0 ? " and " + unlisted + " more" : "") + " since "
                 + Instant.ofEpochSecond(server.getSinceEpochSeconds())
                 + "; they were not deleted and have no other replicas;"
                 + " mount their disk and restart the server, or if they are permanently lost, run cluster.forget"

@@ -45,7 +45,8 @@ public final class Members {
                 .setFilerGroup(filerGroup)
                 .build();
         return masters
-                .callLeader("listing " + type + " nodes", MasterRpc.SHORT, stub -> stub.listClusterNodes(request))
+                .callLeader(
+                        "listing " + type + " nodes", MasterRpc.SHORT_TIMEOUT, stub -> stub.listClusterNodes(request))
                 .getClusterNodesList()
                 .stream()
                 .map(Member::of)
@@ -74,13 +75,13 @@ public final class Members {
         try {
             masters.callLeader(
                             "listing masters",
-                            MasterRpc.SHORT,
+                            MasterRpc.SHORT_TIMEOUT,
                             stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
                     // Use the Raft server id, which contains the HTTP port; the Raft address has only the gRPC port.
                     .getClusterServersList()
                     .forEach(server -> add(found, server.getId()));
-        } catch (ServerCallException failed) {
-            if (failed.code() != Status.Code.UNIMPLEMENTED && failed.code() != Status.Code.UNKNOWN) throw failed;
+        } catch (ServerCallException e) {
+            if (e.code() != Status.Code.UNIMPLEMENTED && e.code() != Status.Code.UNKNOWN) throw e;
         }
         if (found.size() == 1) masters.known().forEach(master -> add(found, master.toString()));
         return List.copyOf(found);
@@ -105,7 +106,7 @@ public final class Members {
                     .anyMatch(other -> other.isSameServer(address)
                             || (other.httpPort() == address.httpPort() && (isLocal(other) || isLocal(address))));
             if (!known) found.add(address);
-        } catch (IllegalArgumentException unreadable) {
+        } catch (IllegalArgumentException e) {
             // Skip malformed addresses; there is no way to connect to them.
         }
     }

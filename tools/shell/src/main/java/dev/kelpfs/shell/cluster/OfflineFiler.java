@@ -40,7 +40,7 @@ public record OfflineFiler(String filer, String group, boolean isReplaced, Strin
     private static String http(String address) {
         try {
             return ServerAddress.parse(address).http();
-        } catch (IllegalArgumentException noAddress) {
+        } catch (IllegalArgumentException e) {
             return address;
         }
     }

@@ -27,8 +27,8 @@ final class Pinger {
         try {
             Times times = send(fromKind, ServerAddress.parse(from), toKind.wireName(), to);
             onResult.accept(PingCheck.ok(fromKind, from, toKind, to, times));
-        } catch (ServerCallException | IllegalArgumentException failed) {
-            onResult.accept(PingCheck.failed(fromKind, from, toKind, to, String.valueOf(failed.getMessage())));
+        } catch (ServerCallException | IllegalArgumentException e) {
+            onResult.accept(PingCheck.failed(fromKind, from, toKind, to, String.valueOf(e.getMessage())));
         }
     }
 
@@ -40,7 +40,7 @@ final class Pinger {
                         .callMaster(
                                 operation,
                                 from,
-                                MasterRpc.SHORT,
+                                MasterRpc.SHORT_TIMEOUT,
                                 stub -> stub.ping(PingRequest.newBuilder()
                                         .setTarget(target)
                                         .setTargetType(type)
@@ -52,7 +52,7 @@ final class Pinger {
                         .send(
                                 operation,
                                 from,
-                                MasterRpc.SHORT,
+                                MasterRpc.SHORT_TIMEOUT,
                                 stub -> stub.ping(dev.kelpfs.wire.volume.PingRequest.newBuilder()
                                         .setTarget(target)
                                         .setTargetType(type)
@@ -64,7 +64,7 @@ final class Pinger {
                         .send(
                                 operation,
                                 from,
-                                MasterRpc.SHORT,
+                                MasterRpc.SHORT_TIMEOUT,
                                 stub -> stub.ping(dev.kelpfs.wire.filer.PingRequest.newBuilder()
                                         .setTarget(target)
                                         .setTargetType(type)

@@ -27,14 +27,14 @@ public record ServerFlags(
             ProcessFlags reported = ProcessFlags.fetch(channels.to(server), TIMEOUT);
             return new ServerFlags(
                     server.http(), reported.process(), reported.command(), reported.version(), reported.values(), "");
-        } catch (StatusRuntimeException failed) {
+        } catch (StatusRuntimeException e) {
             return unknown(
                     server,
-                    failed.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                    e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
                             ? "the server does not report its flags; it runs SeaweedFS or an older release"
-                            : GrpcStatusText.of(failed.getStatus()));
-        } catch (IllegalArgumentException invalid) {
-            return unknown(server, String.valueOf(invalid.getMessage()));
+                            : GrpcStatusText.of(e.getStatus()));
+        } catch (IllegalArgumentException e) {
+            return unknown(server, String.valueOf(e.getMessage()));
         }
     }
 

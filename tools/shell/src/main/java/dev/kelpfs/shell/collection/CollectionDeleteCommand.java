@@ -22,7 +22,7 @@ import java.util.Optional;
 /** The {@code collection.delete} command. */
 public final class CollectionDeleteCommand implements ShellCommand {
     /** Attribute that marks a bucket with Object Lock enabled. Source: docs/protocol/s3.md, Object Lock. */
-    private static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
+    private static final String OBJECT_LOCK_ATTRIBUTE = "Seaweed-X-Amz-Object-Lock-Enabled";
 
     private static final String UNNAMED = "_default_";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
@@ -78,7 +78,7 @@ public final class CollectionDeleteCommand implements ShellCommand {
                     "collection " + name + " not found; run collection.list to see the available collections");
         }
         // If both -force and -apply are set, the legacy -force wins, for compatibility with existing scripts.
-        boolean legacy = run.flags().isGiven("force");
+        boolean legacy = run.flags().isExplicitlySet("force");
         if (legacy) run.err().println("-force is a legacy alias for -apply");
         boolean apply = run.flags().isOn(legacy ? "force" : "apply");
         if (!apply) {
@@ -90,7 +90,8 @@ public final class CollectionDeleteCommand implements ShellCommand {
         requireNoBucket(run, collection);
         CollectionDeleteRequest request =
                 CollectionDeleteRequest.newBuilder().setName(collection).build();
-        masters.callLeader("deleting collection " + name, MasterRpc.LONG, stub -> stub.collectionDelete(request));
+        masters.callLeader(
+                "deleting collection " + name, MasterRpc.LONG_TIMEOUT, stub -> stub.collectionDelete(request));
         for (int poll = 1; replicas(masters, collection) > 0; poll++) {
             if (poll == MAX_POLLS) {
                 throw new CommandException("collection " + name + " was deleted, but servers still report "
@@ -115,11 +116,11 @@ public final class CollectionDeleteCommand implements ShellCommand {
                     requireNoBucket(run, collection, filer, other);
                 }
             }
-        } catch (ServerCallException noFiler) {
+        } catch (ServerCallException e) {
             // A cluster without a filer has no buckets.
-            if (noFiler.code() != Status.Code.NOT_FOUND) throw unreachable(noFiler);
-        } catch (FilerException unreachable) {
-            throw unreachable(unreachable);
+            if (e.code() != Status.Code.NOT_FOUND) throw unreachable(e);
+        } catch (FilerException e) {
+            throw unreachable(e);
         }
     }
 
@@ -135,7 +136,7 @@ public final class CollectionDeleteCommand implements ShellCommand {
         if (bucket.isEmpty() || !bucket.get().getIsDirectory()) return;
         String of =
                 "collection " + collection + " holds the data of bucket " + collection + " on filer " + address.http();
-        if (bucket.get().containsExtended(LOCK)) {
+        if (bucket.get().containsExtended(OBJECT_LOCK_ATTRIBUTE)) {
             throw new CommandException(of + ", which has Object Lock enabled; use s3.bucket.delete -name=" + collection
                     + ", which succeeds only if no object is locked");
         }

@@ -56,7 +56,7 @@ public final class CollectionListCommand implements ShellCommand {
                 .setIncludeEcVolumes(true)
                 .build();
         return masters
-                .callLeader("listing collections", MasterRpc.SHORT, stub -> stub.collectionList(request))
+                .callLeader("listing collections", MasterRpc.SHORT_TIMEOUT, stub -> stub.collectionList(request))
                 .getCollectionsList()
                 .stream()
                 .map(collection -> collection.getName())

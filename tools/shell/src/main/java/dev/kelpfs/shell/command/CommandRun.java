@@ -48,7 +48,7 @@ public record CommandRun(
 
     /** Returns whether {@code -o=json} was given; safe for commands without that flag. */
     public boolean isMachineReadable() {
-        return flags.isGiven(FORMAT.name()) && flags.text(FORMAT.name()).equals("json");
+        return flags.isExplicitlySet(FORMAT.name()) && flags.text(FORMAT.name()).equals("json");
     }
 
     /** Rejects positional arguments. */

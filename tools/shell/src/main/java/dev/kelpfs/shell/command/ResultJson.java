@@ -41,8 +41,8 @@ final class ResultJson {
             // Most result records are private, so their accessors must be made accessible.
             part.getAccessor().setAccessible(true);
             return part.getAccessor().invoke(result);
-        } catch (IllegalAccessException | InvocationTargetException bug) {
-            throw new IllegalStateException("cannot read " + part, bug);
+        } catch (IllegalAccessException | InvocationTargetException e) {
+            throw new IllegalStateException("cannot read " + part, e);
         }
     }
 }

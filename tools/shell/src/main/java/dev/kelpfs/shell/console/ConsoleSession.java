@@ -120,7 +120,7 @@ public record ConsoleSession(
                             text(json, "proof"),
                             text(json, "renewal"),
                             time(json, "validUntil"))));
-        } catch (JacksonException | DateTimeException corrupt) {
+        } catch (JacksonException | DateTimeException e) {
             return Optional.empty();
         }
     }

@@ -28,9 +28,10 @@ public final class EcBalanceCommand implements ShellCommand {
                     "balance only this collection; use _default for the unnamed collection"),
             Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
             Flag.toggle("force", false, "legacy alias for -apply"),
-            Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of volumes to process in parallel"),
+            Flag.integer(
+                    "maxParallelization", EcCommands.DEFAULT_PARALLELISM, "number of volumes to process in parallel"),
             Flag.text("dataCenter", "", "only make moves that stay within this data center"),
-            Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.SPREAD),
+            Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.PLACEMENT_NOTE),
             Flag.text("diskType", "", "disk type for shards"),
             CommandRun.FORMAT));
 
@@ -120,8 +121,8 @@ public final class EcBalanceCommand implements ShellCommand {
             throws CommandException, InterruptedException {
         try {
             return balancing.mountLeftovers(cluster, selected);
-        } catch (StepFailedException failed) {
-            throw new CommandException(String.valueOf(failed.getMessage()));
+        } catch (StepFailedException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 }

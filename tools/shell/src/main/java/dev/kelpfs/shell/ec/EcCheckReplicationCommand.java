@@ -57,15 +57,15 @@ public final class EcCheckReplicationCommand implements ShellCommand {
         static Row of(VolumeShards volume) {
             Map<Integer, List<String>> servers = new TreeMap<>();
             for (ServerAddress holder : volume.shards().keySet()) {
-                for (int left = volume.on(holder); left != 0; left &= left - 1) {
-                    servers.computeIfAbsent(Integer.numberOfTrailingZeros(left), _ -> new ArrayList<>())
+                for (int bits = volume.on(holder); bits != 0; bits &= bits - 1) {
+                    servers.computeIfAbsent(Integer.numberOfTrailingZeros(bits), _ -> new ArrayList<>())
                             .add(holder.http());
                 }
             }
             servers.values().forEach(holders -> holders.sort(null));
             List<Integer> missing = new ArrayList<>();
-            for (int left = volume.missing(); left != 0; left &= left - 1)
-                missing.add(Integer.numberOfTrailingZeros(left));
+            for (int bits = volume.missing(); bits != 0; bits &= bits - 1)
+                missing.add(Integer.numberOfTrailingZeros(bits));
             List<Integer> surplus = servers.entrySet().stream()
                     .filter(shard -> shard.getValue().size() > 1
                             || shard.getKey() >= volume.ratio().total())

@@ -34,17 +34,17 @@ import java.util.regex.PatternSyntaxException;
 /** Helpers shared by the erasure coding commands. */
 final class EcCommands {
     /** Default number of volumes to process in parallel. */
-    static final int PARALLEL = 10;
+    static final int DEFAULT_PARALLELISM = 10;
 
     /** The {@code -collection} value that selects all collections. */
     static final String EACH_COLLECTION = "EACH_COLLECTION";
 
     /** Help text for flags parsed by {@link #collections}. */
-    static final String MATCHING =
+    static final String COLLECTION_PATTERN_HELP =
             "volumes in collections that match this regular expression; use _default for the unnamed collection";
 
     /** Explains why shard placement flags have no effect. */
-    static final String SPREAD =
+    static final String PLACEMENT_NOTE =
             "shards are always spread as widely as possible across data centers, racks and servers";
 
     private static final int MAX_CONCURRENT = 1_000;
@@ -52,7 +52,7 @@ final class EcCommands {
     private EcCommands() {}
 
     /** Returns whether a volume is on the given disk type; an empty type means hdd. */
-    static boolean isOn(VolumeInformationMessage volume, String diskType) {
+    static boolean isOnDiskType(VolumeInformationMessage volume, String diskType) {
         return diskType.equals(volume.getDiskType().isEmpty() ? "hdd" : volume.getDiskType());
     }
 
@@ -84,8 +84,8 @@ final class EcCommands {
     static <T> T require(Query<T> query) throws CommandException {
         try {
             return query.run();
-        } catch (StepFailedException failed) {
-            throw new CommandException(String.valueOf(failed.getMessage()));
+        } catch (StepFailedException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -128,9 +128,8 @@ final class EcCommands {
         try {
             return EcCluster.of(
                     ClusterTopology.response(run.session().masters()).getTopologyInfo(), ratios);
-        } catch (ServerCallException | IllegalArgumentException unknown) {
-            throw new StepFailedException(
-                    "cannot get the cluster topology from the master: " + unknown.getMessage(), unknown);
+        } catch (ServerCallException | IllegalArgumentException e) {
+            throw new StepFailedException("cannot get the cluster topology from the master: " + e.getMessage(), e);
         }
     }
 
@@ -148,8 +147,8 @@ final class EcCommands {
         if (expression.isEmpty() || expression.equals("_default")) return String::isEmpty;
         try {
             return Pattern.compile(expression).asPredicate();
-        } catch (PatternSyntaxException invalid) {
-            throw new CommandException("-collection is not a valid regular expression: " + invalid.getMessage());
+        } catch (PatternSyntaxException e) {
+            throw new CommandException("-collection is not a valid regular expression: " + e.getMessage());
         }
     }
 
@@ -192,13 +191,13 @@ final class EcCommands {
             throws CommandException, InterruptedException {
         List<Result> results = Collections.synchronizedList(new ArrayList<>());
         try (Progress progress = run.progress(label, "volumes").withTotal(volumes.size(), 0)) {
-            each(volumes, parallel, volume -> {
+            runInParallel(volumes, parallel, volume -> {
                 try {
                     operation.on(volume);
                     results.add(new Result(id.apply(volume).value(), true, ""));
-                } catch (StepFailedException failed) {
-                    results.add(new Result(id.apply(volume).value(), false, String.valueOf(failed.getMessage())));
-                    throw failed;
+                } catch (StepFailedException e) {
+                    results.add(new Result(id.apply(volume).value(), false, String.valueOf(e.getMessage())));
+                    throw e;
                 } finally {
                     progress.add(1, 0);
                 }
@@ -213,30 +212,30 @@ final class EcCommands {
      *
      * @throws CommandException listing every failure
      */
-    static <T> void each(List<T> volumes, long parallel, Operation<T> operation)
+    static <T> void runInParallel(List<T> volumes, long parallel, Operation<T> operation)
             throws CommandException, InterruptedException {
-        Semaphore running = new Semaphore(Math.clamp(parallel, 1, MAX_CONCURRENT));
+        Semaphore permits = new Semaphore(Math.clamp(parallel, 1, MAX_CONCURRENT));
         List<String> problems = new ArrayList<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Future<Boolean>> all = new ArrayList<>();
             for (T volume : volumes) {
                 all.add(threads.submit(() -> {
-                    running.acquire();
+                    permits.acquire();
                     try {
                         operation.on(volume);
                         return true;
                     } finally {
-                        running.release();
+                        permits.release();
                     }
                 }));
             }
             try {
-                for (Future<Boolean> one : all) {
+                for (Future<Boolean> future : all) {
                     try {
-                        one.get();
-                    } catch (ExecutionException failed) {
-                        if (!(failed.getCause() instanceof StepFailedException cause))
-                            throw new IllegalStateException(failed.getCause());
+                        future.get();
+                    } catch (ExecutionException e) {
+                        if (!(e.getCause() instanceof StepFailedException cause))
+                            throw new IllegalStateException(e.getCause());
                         problems.add(String.valueOf(cause.getMessage()));
                     }
                 }

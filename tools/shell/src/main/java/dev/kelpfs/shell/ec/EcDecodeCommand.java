@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 public final class EcDecodeCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "id of the volume to decode"),
-            Flag.text("collection", "", "without -volumeId: decode all " + EcCommands.MATCHING),
+            Flag.text("collection", "", "without -volumeId: decode all " + EcCommands.COLLECTION_PATTERN_HELP),
             Flag.toggle("apply", true, "use -apply=false for a dry run that lists the volumes to decode"),
             Flag.toggle("checkMinFreeSpace", true, "check for free space first")
                     .unneeded("free space is always checked before decoding"),
@@ -68,7 +68,7 @@ public final class EcDecodeCommand implements ShellCommand {
         if (apply) run.requireLock();
         List<VolumeId> ids = run.flags().text("volumeId").isEmpty()
                 ? selected(run, context)
-                : List.of(new VolumeId((int) VolumeIdFlags.one(run.flags().text("volumeId"))));
+                : List.of(new VolumeId((int) VolumeIdFlags.parse(run.flags().text("volumeId"))));
         if (apply) {
             EcCommands.eachVolume(run, "decoding", ids, id -> id, 1, new VolumeDecoding(context)::decode);
             return;

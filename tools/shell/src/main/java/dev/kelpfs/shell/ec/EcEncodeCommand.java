@@ -27,12 +27,12 @@ import java.util.function.Predicate;
 
 /** The {@code ec.encode} command. */
 public final class EcEncodeCommand implements ShellCommand {
-    private static final String SEQUENTIAL =
+    private static final String SEQUENTIAL_NOTE =
             "volumes are encoded one at a time, because encoding is disk-intensive";
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("volumeId", "", "id of the volume to encode"),
             Flag.text("volumeIds", "", "comma-separated ids of the volumes to encode"),
-            Flag.text("collection", "", "without ids: encode full, idle " + EcCommands.MATCHING),
+            Flag.text("collection", "", "without ids: encode full, idle " + EcCommands.COLLECTION_PATTERN_HELP),
             Flag.decimal("fullPercent", "95", "minimum volume size, as a percentage of the size limit"),
             Flag.duration("quietFor", "1h", "minimum time since the volume was last modified"),
             Flag.text(
@@ -45,11 +45,11 @@ public final class EcEncodeCommand implements ShellCommand {
             Flag.text("sourceDiskType", "", "without ids: select only volumes on this disk type, e.g. hdd or ssd"),
             Flag.text("diskType", "", "disk type for shards"),
             Flag.integer("maxParallelization", 10, "number of volumes to process in parallel")
-                    .unneeded(SEQUENTIAL),
+                    .unneeded(SEQUENTIAL_NOTE),
             Flag.integer("batchSize", 10, "number of volumes per rebalancing batch")
-                    .unneeded(SEQUENTIAL),
-            Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.SPREAD),
-            Flag.toggle("rebalance", true, "rebalance shards after encoding").unneeded(EcCommands.SPREAD),
+                    .unneeded(SEQUENTIAL_NOTE),
+            Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.PLACEMENT_NOTE),
+            Flag.toggle("rebalance", true, "rebalance shards after encoding").unneeded(EcCommands.PLACEMENT_NOTE),
             Flag.toggle("verbose", false, "print each step").unneeded("each step is always printed"),
             CommandRun.FORMAT));
 
@@ -106,7 +106,7 @@ public final class EcEncodeCommand implements ShellCommand {
         ShardRatio ratio = ratio(run.flags().text("ratio"));
         List<Long> ids = new ArrayList<>(VolumeIdFlags.list(run.flags().text("volumeIds")));
         if (!run.flags().text("volumeId").isEmpty())
-            ids.add(VolumeIdFlags.one(run.flags().text("volumeId")));
+            ids.add(VolumeIdFlags.parse(run.flags().text("volumeId")));
         EcContext context = EcCommands.context(run);
         EcCluster cluster = EcCommands.require(context.master()::cluster);
         boolean named = !ids.isEmpty();
@@ -139,8 +139,8 @@ public final class EcEncodeCommand implements ShellCommand {
     private static ShardRatio ratio(String text) throws CommandException {
         try {
             return ShardRatio.parse(text);
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException("-ratio: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("-ratio: " + e.getMessage());
         }
     }
 
@@ -165,20 +165,21 @@ public final class EcEncodeCommand implements ShellCommand {
                     name -> Optional.of(ratio).filter(_ -> collections.test(name)),
                     run.flags().decimal("fullPercent"),
                     run.flags().duration("quietFor"));
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException("-collection, -fullPercent or -quietFor: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("-collection, -fullPercent or -quietFor: " + e.getMessage());
         }
         long limitBytes = ClusterTopology.response(run.session().masters()).getVolumeSizeLimitMb() << 20;
         // Use the master's clock rather than the shell's, because volume timestamps are set on the server side.
         long nanos = run.session()
                 .masters()
-                .callLeader("ping", MasterRpc.SHORT, stub -> stub.ping(PingRequest.getDefaultInstance()))
+                .callLeader("ping", MasterRpc.SHORT_TIMEOUT, stub -> stub.ping(PingRequest.getDefaultInstance()))
                 .getStartTimeNs();
         long now = Duration.ofNanos(nanos).toSeconds();
         String disk = run.flags().text("sourceDiskType");
         return cluster.plain().entrySet().stream()
                 .filter(volume -> disk.isEmpty()
-                        || volume.getValue().stream().allMatch(replica -> EcCommands.isOn(replica.volume(), disk)))
+                        || volume.getValue().stream()
+                                .allMatch(replica -> EcCommands.isOnDiskType(replica.volume(), disk)))
                 .filter(volume -> !cluster.ecVolumes().containsKey(volume.getKey()))
                 .filter(volume ->
                         policy.ratio(volume.getValue(), limitBytes, now).isPresent())

@@ -21,7 +21,8 @@ public final class EcRebuildCommand implements ShellCommand {
                     "rebuild only this collection; use _default for the unnamed collection"),
             Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
             Flag.toggle("force", false, "legacy alias for -apply"),
-            Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of volumes to process in parallel"),
+            Flag.integer(
+                    "maxParallelization", EcCommands.DEFAULT_PARALLELISM, "number of volumes to process in parallel"),
             Flag.text("diskType", "", "disk type for shards"),
             CommandRun.FORMAT));
 

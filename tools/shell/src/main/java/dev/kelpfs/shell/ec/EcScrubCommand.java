@@ -31,7 +31,8 @@ public final class EcScrubCommand implements ShellCommand {
                     "mode",
                     "local",
                     "index, checksum, local (index and checksum), or full (reads every file from the shards)"),
-            Flag.integer("maxParallelization", EcCommands.PARALLEL, "number of servers to scrub in parallel"),
+            Flag.integer(
+                    "maxParallelization", EcCommands.DEFAULT_PARALLELISM, "number of servers to scrub in parallel"),
             Flag.toggle("details", false, "print details of each corruption found")));
 
     @Override
@@ -95,7 +96,7 @@ public final class EcScrubCommand implements ShellCommand {
         }
         Collection<String> broken = new ArrayList<>();
         try (Progress progress = run.progress("scrubbing", "servers").withTotal(parts.size(), 0)) {
-            EcCommands.each(List.copyOf(parts.values()), run.flags().integer("maxParallelization"), part -> {
+            EcCommands.runInParallel(List.copyOf(parts.values()), run.flags().integer("maxParallelization"), part -> {
                 scrub(run, part, mode, broken);
                 progress.add(1, 0);
             });

@@ -60,7 +60,7 @@ public final class EcShardUnmountCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException {
         run.rejectArguments();
-        VolumeId id = new VolumeId((int) VolumeIdFlags.one(run.required("volumeId")));
+        VolumeId id = new VolumeId((int) VolumeIdFlags.parse(run.required("volumeId")));
         VolumeShards volume =
                 EcCommands.require(() -> EcCommands.cluster(run)).ecVolumes().get(id);
         if (volume == null) throw new CommandException("erasure-coded volume " + id + " not found");
@@ -139,8 +139,8 @@ public final class EcShardUnmountCommand implements ShellCommand {
                         VolumeServers.SHORT_TIMEOUT,
                         stub -> stub.volumeEcShardsDelete(delete));
             }
-        } catch (StepFailedException failed) {
-            throw new CommandException(String.valueOf(failed.getMessage()));
+        } catch (StepFailedException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -58,15 +58,15 @@ public final class ChunkCheck {
                     .send(
                             "status request for chunk " + id,
                             server,
-                            MasterRpc.SHORT,
+                            MasterRpc.SHORT_TIMEOUT,
                             stub -> stub.volumeNeedleStatus(request));
             if (status.getCookie() == id.cookie().bits()) return Optional.empty();
             return Optional.of("chunk " + id + " on " + server + " belongs to a different file: its cookie is "
                     + Integer.toHexString(status.getCookie()));
-        } catch (ServerCallException rejected) {
-            String reason = String.valueOf(rejected.getMessage());
+        } catch (ServerCallException e) {
+            String reason = String.valueOf(e.getMessage());
             // Erasure-coded volumes do not support needle status requests, so read the chunk instead.
-            return ErrorCode.of(rejected) == ErrorCode.VOLUME_NOT_FOUND && isReadable(id)
+            return ErrorCode.of(e) == ErrorCode.VOLUME_NOT_FOUND && isReadable(id)
                     ? Optional.empty()
                     : Optional.of(reason);
         }
@@ -75,7 +75,7 @@ public final class ChunkCheck {
     private boolean isReadable(FileId id) throws ServerCallException {
         try {
             return session.filer().client().data().isStored(id);
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             return false;
         }
     }
@@ -88,7 +88,7 @@ public final class ChunkCheck {
                 .build();
         List<ServerAddress> found = session
                 .masters()
-                .callLeader("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
+                .callLeader("lookup of volume " + volume, MasterRpc.SHORT_TIMEOUT, stub -> stub.lookupVolume(request))
                 .getVolumeIdLocationsList()
                 .stream()
                 .flatMap(entry -> entry.getLocationsList().stream())

@@ -60,17 +60,17 @@ final class ChunkCopier {
         if (depth == MAX_DEPTH)
             throw new IOException(path + " has chunk manifests nested more than " + MAX_DEPTH + " levels deep");
         List<FileChunk> listed = data.listedIn(manifest);
-        List<FileChunk> now = copy(listed, depth + 1);
+        List<FileChunk> updated = copy(listed, depth + 1);
         long bytes = listed.stream().mapToLong(FileChunk::getSerializedSize).sum();
         Optional<VolumeId> volume =
                 target.apply(manifest.toBuilder().setSize(bytes).build());
-        if (now.equals(listed)) return copy(manifest, volume);
+        if (updated.equals(listed)) return copy(manifest, volume);
         // If the manifest has no destination, store the rewritten one with the moved data, because its own volume may
         // be read-only.
         VolumeId destination = volume.isPresent()
                 ? volume.get()
                 : ChunkIds.of(stored.getLast()).orElseThrow().volume();
-        return track(data.storeManifest(path, manifest, now, destination));
+        return track(data.storeManifest(path, manifest, updated, destination));
     }
 
     private FileChunk track(FileChunk chunk) {

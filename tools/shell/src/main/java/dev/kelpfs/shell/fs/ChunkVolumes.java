@@ -18,7 +18,7 @@ final class ChunkVolumes {
     private final FileData data;
     private final String path;
     private final Map<Integer, Integer> volumes;
-    private final boolean stores;
+    private final boolean writeManifests;
     /** Chunks whose id was remapped. */
     private final List<FileChunk> renamed = new ArrayList<>();
     /** Newly stored manifests, not yet referenced by any entry. */
@@ -30,11 +30,11 @@ final class ChunkVolumes {
      * @param volumes maps old volume ids to new ones
      * @param writeManifests whether to store rewritten manifests; false for a dry run
      */
-    ChunkVolumes(FileData data, String path, Map<Integer, Integer> volumes, boolean stores) {
+    ChunkVolumes(FileData data, String path, Map<Integer, Integer> volumes, boolean writeManifests) {
         this.data = data;
         this.path = path;
         this.volumes = volumes;
-        this.stores = stores;
+        this.writeManifests = writeManifests;
     }
 
     List<FileChunk> renamed() {
@@ -53,14 +53,14 @@ final class ChunkVolumes {
         List<FileChunk> result = new ArrayList<>(chunks.size());
         for (FileChunk chunk : chunks) {
             Integer to = volumes.get(chunk.getFid().getVolumeId());
-            FileChunk now = to == null
+            FileChunk updated = to == null
                     ? chunk
                     : chunk.toBuilder()
                             .clearFileId()
                             .setFid(chunk.getFid().toBuilder().setVolumeId(to))
                             .build();
-            if (to != null) renamed.add(now);
-            result.add(chunk.getIsChunkManifest() ? renameListed(now, depth) : now);
+            if (to != null) renamed.add(updated);
+            result.add(chunk.getIsChunkManifest() ? renameListed(updated, depth) : updated);
         }
         return result;
     }
@@ -69,10 +69,10 @@ final class ChunkVolumes {
         if (depth == MAX_DEPTH)
             throw new IOException(path + " has chunk manifests nested more than " + MAX_DEPTH + " levels deep");
         List<FileChunk> listed = data.listedIn(manifest);
-        List<FileChunk> now = rename(listed, depth + 1);
-        if (!stores || now.equals(listed)) return manifest;
+        List<FileChunk> updated = rename(listed, depth + 1);
+        if (!writeManifests || updated.equals(listed)) return manifest;
         stored.add(data.storeManifest(
-                path, manifest, now, new VolumeId(manifest.getFid().getVolumeId())));
+                path, manifest, updated, new VolumeId(manifest.getFid().getVolumeId())));
         return stored.getLast();
     }
 }

@@ -17,7 +17,7 @@ import javax.crypto.spec.SecretKeySpec;
  */
 final class EntryAnonymizer {
     private static final String ALGORITHM = "HmacSHA256";
-    private static final int LETTERS_AND_DIGITS = 36;
+    private static final int RADIX = 36;
     /** Minimum length of an anonymized name, to avoid collisions. */
     private static final int MIN_CHARACTERS = 12;
 
@@ -43,9 +43,9 @@ final class EntryAnonymizer {
                 .clearRemoteEntry()
                 .clearChunks();
         for (FileChunk chunk : entry.getChunksList()) {
-            FileChunk.Builder known = chunk.toBuilder().clearSseMetadata();
-            if (!chunk.getCipherKey().isEmpty()) known.setCipherKey(ByteString.copyFrom(new byte[KEY_BYTES]));
-            anonymized.addChunks(known);
+            FileChunk.Builder anonymizedChunk = chunk.toBuilder().clearSseMetadata();
+            if (!chunk.getCipherKey().isEmpty()) anonymizedChunk.setCipherKey(ByteString.copyFrom(new byte[KEY_BYTES]));
+            anonymized.addChunks(anonymizedChunk);
         }
         anonymized
                 .getAttributesBuilder()
@@ -61,7 +61,7 @@ final class EntryAnonymizer {
     private String name(String name) {
         int dot = name.lastIndexOf('.');
         String extension = dot > 0 ? name.substring(dot) : "";
-        String text = new BigInteger(1, digest(name)).toString(LETTERS_AND_DIGITS);
+        String text = new BigInteger(1, digest(name)).toString(RADIX);
         int length = Math.clamp(name.length() - extension.length(), MIN_CHARACTERS, text.length());
         return text.substring(0, length) + extension;
     }
@@ -71,8 +71,8 @@ final class EntryAnonymizer {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(key);
             return mac.doFinal(name.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException(ALGORITHM + " is not available in this Java runtime", missing);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(ALGORITHM + " is not available in this Java runtime", e);
         }
     }
 }

@@ -34,9 +34,9 @@ final class EntryChunks {
         List<FileChunk> chunks;
         try {
             chunks = copier.copy(entry.getChunksList());
-        } catch (IOException failed) {
+        } catch (IOException e) {
             filer.data().discard(copier.stored());
-            throw failed;
+            throw e;
         }
         boolean isMoved = copier.stored().isEmpty() || replace(filer, directory, entry, chunks, copier.stored());
         return isMoved ? OptionalInt.of(copier.stored().size()) : OptionalInt.empty();
@@ -62,12 +62,12 @@ final class EntryChunks {
                     .setCondition(WriteCondition.newBuilder().addClauses(unchanged))
                     .build());
             return true;
-        } catch (FilerException rejected) {
+        } catch (FilerException e) {
             // Discard the new chunks only if the update definitely failed: after a lost response or a store error, the
             // entry may reference them.
-            if (rejected.changedNothing()) filer.data().discard(stored);
-            if (rejected.reason() == FilerException.Reason.PRECONDITION_FAILED) return false;
-            throw rejected;
+            if (e.changedNothing()) filer.data().discard(stored);
+            if (e.reason() == FilerException.Reason.PRECONDITION_FAILED) return false;
+            throw e;
         }
     }
 }

@@ -73,14 +73,14 @@ final class EntryLoader {
                 Entry entry = record.getEntry().toBuilder()
                         .setName(record.getEntry().getName().replace('/', 'x'))
                         .build();
-                int share = entry.getIsDirectory() ? concurrency : 1;
-                permits.acquireUninterruptibly(share);
+                int permitCount = entry.getIsDirectory() ? concurrency : 1;
+                permits.acquireUninterruptibly(permitCount);
                 threads.execute(() -> {
                     try {
                         create(record.getDir(), entry, used);
                         progress.add(1, 0);
                     } finally {
-                        permits.release(share);
+                        permits.release(permitCount);
                     }
                 });
                 throwIfUnreachable();
@@ -124,11 +124,11 @@ final class EntryLoader {
                         + " has been modified since it was saved and was skipped;"
                         + " delete it first to restore the saved version");
             }
-        } catch (FilerException lost) {
-            if (lost.reason() == FilerException.Reason.UNREACHABLE) unreachable(lost);
-            failed(String.valueOf(lost.getMessage()));
-        } catch (ServerCallException | RuntimeException rejected) {
-            failed(rejected.toString());
+        } catch (FilerException e) {
+            if (e.reason() == FilerException.Reason.UNREACHABLE) unreachable(e);
+            failed(String.valueOf(e.getMessage()));
+        } catch (ServerCallException | RuntimeException e) {
+            failed(e.toString());
         }
     }
 
@@ -143,8 +143,8 @@ final class EntryLoader {
                 CreateEntryRequest.newBuilder().setDirectory(directory).setEntry(entry);
         try {
             filer.createComplete(request.setOExcl(true).build());
-        } catch (FilerException rejected) {
-            if (rejected.reason() != FilerException.Reason.ALREADY_EXISTS) throw rejected;
+        } catch (FilerException e) {
+            if (e.reason() != FilerException.Reason.ALREADY_EXISTS) throw e;
             long saved = entry.getAttributes().getMtime();
             boolean isNewer = !entry.getIsDirectory()
                     && filer.find(EntryWalk.join(directory, entry.getName()))

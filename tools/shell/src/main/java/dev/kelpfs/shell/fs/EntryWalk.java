@@ -13,7 +13,7 @@ public final class EntryWalk {
     private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
-    private final Runnable watcher;
+    private final Runnable onEntry;
 
     public EntryWalk(FilerClient filer) {
         this(filer, () -> {});
@@ -28,9 +28,9 @@ public final class EntryWalk {
         this(filer, () -> progress.add(1, 0));
     }
 
-    private EntryWalk(FilerClient filer, Runnable watcher) {
+    private EntryWalk(FilerClient filer, Runnable onEntry) {
         this.filer = filer;
-        this.watcher = watcher;
+        this.onEntry = onEntry;
     }
 
     /** Receives entries one at a time. */
@@ -50,7 +50,7 @@ public final class EntryWalk {
             List<Entry> page = filer.list(directory, last, prefix, PAGE_SIZE);
             for (Entry entry : page) {
                 visitor.visit(directory, entry);
-                watcher.run();
+                onEntry.run();
             }
             if (page.size() < PAGE_SIZE) return;
             last = page.getLast().getName();

@@ -99,12 +99,12 @@ public final class FileVerification {
         for (Future<Result> result : results) {
             try {
                 reporter.report(result.get());
-            } catch (ExecutionException failed) {
-                Throwable cause = requireNonNull(failed.getCause());
+            } catch (ExecutionException e) {
+                Throwable cause = requireNonNull(e.getCause());
                 throw new IOException(cause.getMessage(), cause);
-            } catch (InterruptedException stopped) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IOException("verification was interrupted", stopped);
+                throw new IOException("verification was interrupted", e);
             }
         }
     }
@@ -128,8 +128,8 @@ public final class FileVerification {
     private Optional<String> problem(Entry entry, List<FileChunk> all) throws ServerCallException {
         try {
             filer.data().visitChunks(entry, all::add);
-        } catch (IOException unreadable) {
-            return Optional.of(String.valueOf(unreadable.getMessage()));
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
         }
         for (FileChunk chunk : all) {
             Optional<String> problem = chunks.problem(chunk);

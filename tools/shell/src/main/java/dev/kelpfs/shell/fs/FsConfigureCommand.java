@@ -82,7 +82,8 @@ public final class FsConfigureCommand implements ShellCommand {
         boolean applies = run.flags().isOn("apply");
         FilerConf rules = applies ? PathRulesText.change(filer, change) : change.of(PathRulesText.read(filer));
         run.out().println(PathRulesText.text(rules));
-        if (!prefix.isEmpty() && !isDeleting) warnOfPlacement(run, run.flags().text("replication"));
+        if (!prefix.isEmpty() && !isDeleting)
+            warnIfUnsatisfiable(run, run.flags().text("replication"));
         if (!applies && !prefix.isEmpty()) run.err().println("dry run: no changes saved; use -apply to save them");
     }
 
@@ -102,7 +103,7 @@ public final class FsConfigureCommand implements ShellCommand {
      * Warns if the cluster cannot satisfy the replication setting. The rule is saved anyway, since servers may be added
      * later.
      */
-    private static void warnOfPlacement(CommandRun run, String replication) throws ServerCallException {
+    private static void warnIfUnsatisfiable(CommandRun run, String replication) throws ServerCallException {
         if (replication.isEmpty()) return;
         ClusterView cluster =
                 ClusterView.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of());
@@ -119,16 +120,17 @@ public final class FsConfigureCommand implements ShellCommand {
                 .map(PathConf::toBuilder)
                 .orElse(PathConf.newBuilder().setLocationPrefix(prefix));
         setTexts(run, rule);
-        if (run.flags().isGiven("fsync")) rule.setFsync(run.flags().isOn("fsync"));
-        if (run.flags().isGiven("readOnly")) rule.setReadOnly(run.flags().isOn("readOnly"));
-        if (run.flags().isGiven("worm")) rule.setWorm(run.flags().isOn("worm"));
-        if (run.flags().isGiven("wormGracePeriod"))
+        if (run.flags().isExplicitlySet("fsync")) rule.setFsync(run.flags().isOn("fsync"));
+        if (run.flags().isExplicitlySet("readOnly"))
+            rule.setReadOnly(run.flags().isOn("readOnly"));
+        if (run.flags().isExplicitlySet("worm")) rule.setWorm(run.flags().isOn("worm"));
+        if (run.flags().isExplicitlySet("wormGracePeriod"))
             rule.setWormGracePeriodSeconds(run.flags().unsigned("wormGracePeriod"));
-        if (run.flags().isGiven("wormRetentionTime"))
+        if (run.flags().isExplicitlySet("wormRetentionTime"))
             rule.setWormRetentionTimeSeconds(run.flags().unsigned("wormRetentionTime"));
-        if (run.flags().isGiven("maxFileNameLength"))
+        if (run.flags().isExplicitlySet("maxFileNameLength"))
             rule.setMaxFileNameLength(Math.toIntExact(run.flags().unsigned("maxFileNameLength")));
-        if (run.flags().isGiven("volumeGrowthCount"))
+        if (run.flags().isExplicitlySet("volumeGrowthCount"))
             rule.setVolumeGrowthCount(Math.toIntExact(run.flags().unsigned("volumeGrowthCount")));
         return checked(rule.build());
     }
@@ -144,7 +146,7 @@ public final class FsConfigureCommand implements ShellCommand {
     }
 
     private static void set(CommandRun run, String flag, Consumer<String> setter) {
-        if (run.flags().isGiven(flag)) setter.accept(run.flags().text(flag));
+        if (run.flags().isExplicitlySet(flag)) setter.accept(run.flags().text(flag));
     }
 
     private static PathConf checked(PathConf rule) throws CommandException {
@@ -166,8 +168,8 @@ public final class FsConfigureCommand implements ShellCommand {
                 throw new CommandException("-volumeGrowthCount must be a multiple of the replica count (" + replicas
                         + "), got " + rule.getVolumeGrowthCount());
             }
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
         return rule;
     }

@@ -57,13 +57,13 @@ public final class FsDuCommand implements ShellCommand {
             return;
         }
         walk.children(selection.directory(), selection.prefix(), (directory, entry) -> {
-            String each = EntryWalk.join(directory, entry.getName());
+            String childPath = EntryWalk.join(directory, entry.getName());
             print(
                     run,
                     json,
                     entry.getIsDirectory()
-                            ? Usage.below(walk, each)
-                            : new Usage(each, entry.getChunksCount(), EntryContent.size(entry)));
+                            ? Usage.below(walk, childPath)
+                            : new Usage(childPath, entry.getChunksCount(), EntryContent.size(entry)));
         });
     }
 

@@ -156,8 +156,8 @@ public final class FsMergeVolumesCommand implements ShellCommand {
                     .filter(volume -> volume.id().equals(id))
                     .findFirst()
                     .orElseThrow(() -> new CommandException("volume " + id + " not found"));
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException(String.valueOf(invalid.getMessage()));
+        } catch (IllegalArgumentException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -74,7 +74,7 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         EntryWalk.Visitor change = (directory, entry) -> {
             String path = EntryWalk.join(directory, entry.getName());
             ChunkVolumes ids = new ChunkVolumes(filer.data(), path, volumes, false);
-            Optional<String> unreadable = problemOf(() -> ids.rename(entry.getChunksList()));
+            Optional<String> unreadable = tryRemap(() -> ids.rename(entry.getChunksList()));
             if (unreadable.isEmpty() && ids.renamed().isEmpty()) return;
             Optional<String> problem =
                     unreadable.isPresent() || run.flags().isOn("force") ? unreadable : missing(check, ids.renamed());
@@ -106,12 +106,12 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
      * Runs a remapping and returns its error message, if any, so that an unreadable manifest skips only the affected
      * file.
      */
-    private static Optional<String> problemOf(Renaming renaming) {
+    private static Optional<String> tryRemap(Renaming renaming) {
         try {
             renaming.run();
             return Optional.empty();
-        } catch (IOException unreadable) {
-            return Optional.of("cannot read its chunk manifest: " + unreadable.getMessage());
+        } catch (IOException e) {
+            return Optional.of("cannot read its chunk manifest: " + e.getMessage());
         }
     }
 
@@ -126,9 +126,9 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         List<FileChunk> renamed;
         try {
             renamed = ids.rename(entry.getChunksList());
-        } catch (IOException failed) {
+        } catch (IOException e) {
             filer.data().discard(ids.stored());
-            throw failed;
+            throw e;
         }
         return EntryChunks.replace(filer, directory, entry, renamed, ids.stored());
     }
@@ -138,8 +138,8 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
             try {
                 Optional<String> problem = check.problem(chunk);
                 if (problem.isPresent()) return problem;
-            } catch (ServerCallException unreachable) {
-                throw new IOException(unreachable.getMessage(), unreachable);
+            } catch (ServerCallException e) {
+                throw new IOException(e.getMessage(), e);
             }
         }
         return Optional.empty();
@@ -164,8 +164,8 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
                 volumes.put(
                         VolumeId.parse(ids[0].strip()).bits(),
                         VolumeId.parse(ids[1].strip()).bits());
-            } catch (IllegalArgumentException invalid) {
-                throw new CommandException(String.valueOf(invalid.getMessage()));
+            } catch (IllegalArgumentException e) {
+                throw new CommandException(String.valueOf(e.getMessage()));
             }
         }
         return volumes;

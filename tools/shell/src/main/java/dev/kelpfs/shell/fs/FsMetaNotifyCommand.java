@@ -74,8 +74,8 @@ public final class FsMetaNotifyCommand implements ShellCommand {
             throw new CommandException(
                     "no queue is enabled; copy the filer's notification.toml to a configuration directory on this"
                             + " host (see weed scaffold -config=notification)");
-        } catch (ConfigurationException invalid) {
-            throw new CommandException(String.valueOf(invalid.getMessage()));
+        } catch (ConfigurationException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 }

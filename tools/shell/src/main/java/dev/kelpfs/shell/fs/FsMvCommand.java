@@ -37,9 +37,9 @@ public final class FsMvCommand implements ShellCommand {
         if (Selection.isDirectory(filer, to)) to = EntryWalk.join(to, Selection.name(from));
         try {
             filer.rename(from, to);
-        } catch (FilerException rejected) {
-            if (rejected.reason() != FilerException.Reason.NOT_FOUND
-                    || filer.find(from).isPresent()) throw rejected;
+        } catch (FilerException e) {
+            if (e.reason() != FilerException.Reason.NOT_FOUND
+                    || filer.find(from).isPresent()) throw e;
             throw Paths.missing(filer, from);
         }
         run.out().println("move: " + from + " => " + to);

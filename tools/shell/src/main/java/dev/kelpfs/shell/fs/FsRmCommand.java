@@ -63,8 +63,8 @@ public final class FsRmCommand implements ShellCommand {
                         .setIsRecursive(run.flags().isOn("r"))
                         .setIgnoreRecursiveError(run.flags().isOn("f"))
                         .build());
-            } catch (CommandException | IOException failed) {
-                failures.add(failed.getMessage());
+            } catch (CommandException | IOException e) {
+                failures.add(e.getMessage());
             }
         }
         if (!failures.isEmpty()) throw new CommandException(String.join("; ", failures));

@@ -98,11 +98,11 @@ public final class FsVerifyCommand implements ShellCommand {
      */
     private static void changed(FilerClient filer, String path, long sinceSeconds, EntryWalk.Visitor visitor)
             throws IOException {
-        String below = path.equals("/") ? path : path + "/";
+        String prefix = path.equals("/") ? path : path + "/";
         ChangedEntries.visit(filer, TimeUnit.SECONDS.toNanos(sinceSeconds), (directory, entry) -> {
-            if (!(directory + "/").startsWith(below)) return;
-            Optional<Entry> now = filer.find(EntryWalk.join(directory, entry.getName()));
-            if (now.isPresent() && ids(now.get()).equals(ids(entry))) visitor.visit(directory, now.get());
+            if (!(directory + "/").startsWith(prefix)) return;
+            Optional<Entry> current = filer.find(EntryWalk.join(directory, entry.getName()));
+            if (current.isPresent() && ids(current.get()).equals(ids(entry))) visitor.visit(directory, current.get());
         });
     }
 

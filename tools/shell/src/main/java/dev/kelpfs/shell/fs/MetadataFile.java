@@ -74,11 +74,10 @@ public final class MetadataFile {
                     throw new IOException(file + " is not a metadata file: invalid record length " + length);
                 sink.accept(FullEntry.parseFrom(in.readNBytes(length)));
             }
-        } catch (EOFException truncated) {
-            throw new IOException(file + " is truncated: it ends in the middle of a record", truncated);
-        } catch (InvalidProtocolBufferException malformed) {
-            throw new IOException(
-                    file + " is not a metadata file, or is truncated: " + malformed.getMessage(), malformed);
+        } catch (EOFException e) {
+            throw new IOException(file + " is truncated: it ends in the middle of a record", e);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IOException(file + " is not a metadata file, or is truncated: " + e.getMessage(), e);
         }
     }
 

@@ -49,10 +49,10 @@ public final class PathRulesText {
      */
     public static FilerConf change(FilerClient filer, Change change) throws CommandException, IOException {
         FilerConf[] result = new FilerConf[1];
-        file(filer).change(now -> {
-            FilerConf rules = parse(now);
+        file(filer).change(current -> {
+            FilerConf rules = parse(current);
             result[0] = change.of(rules);
-            return result[0].equals(rules) ? now : text(result[0]).getBytes(UTF_8);
+            return result[0].equals(rules) ? current : text(result[0]).getBytes(UTF_8);
         });
         return result[0];
     }
@@ -67,8 +67,8 @@ public final class PathRulesText {
             FilerConf.Builder rules = FilerConf.newBuilder();
             JsonFormat.parser().merge(new String(json, UTF_8), rules);
             return rules.build();
-        } catch (InvalidProtocolBufferException invalid) {
-            throw new CommandException("cannot parse the rules in " + FILE + ": " + invalid.getMessage());
+        } catch (InvalidProtocolBufferException e) {
+            throw new CommandException("cannot parse the rules in " + FILE + ": " + e.getMessage());
         }
     }
 

@@ -34,9 +34,9 @@ final class ReferencedChunks implements AutoCloseable {
             long start = filer.latestChangeNanos();
             new EntryWalk(filer, progress).below("/", (directory, entry) -> add(entry));
             if (start > 0) ChangedEntries.visit(filer, start, (directory, entry) -> add(entry));
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             chunks.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -53,7 +53,7 @@ final class ReferencedChunks implements AutoCloseable {
         List<FileId> shared = ids(entry).filter(this::isUsed).toList();
         return !shared.isEmpty()
                 && filer.find(EntryWalk.join(directory, entry.getName()))
-                        .filter(present -> ids(present).toList().containsAll(shared))
+                        .filter(existing -> ids(existing).toList().containsAll(shared))
                         .isEmpty();
     }
 

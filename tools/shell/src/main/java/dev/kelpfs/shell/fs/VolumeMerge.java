@@ -99,10 +99,10 @@ final class VolumeMerge {
                 && volume.replicas().stream().noneMatch(replica -> replica.readOnly() || replica.tiered());
     }
 
-    private static boolean isCompatible(ReplicatedVolume one, ReplicatedVolume other) {
-        return one.collection().equals(other.collection())
-                && one.ttl().equals(other.ttl())
-                && one.placement().equals(other.placement());
+    private static boolean isCompatible(ReplicatedVolume first, ReplicatedVolume other) {
+        return first.collection().equals(other.collection())
+                && first.ttl().equals(other.ttl())
+                && first.placement().equals(other.placement());
     }
 
     private static boolean hasFiles(ReplicatedVolume volume) {

@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
  */
 public final class AccountCommands {
     private static final Flag ID = Flag.text("id", "", "12-digit account ID");
-    private static final int DIGITS = 12;
+    private static final int ACCOUNT_ID_DIGITS = 12;
     private static final int PAGE_SIZE = 1000;
     private static final String OWNER = "Seaweed-X-Amz-Owner";
 
@@ -72,7 +72,7 @@ public final class AccountCommands {
     private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
         IdentityFiles files = UserCommands.files(run);
         String id = run.flags().text("id").isEmpty()
-                ? number(run.session().random())
+                ? randomAccountId(run.session().random())
                 : run.flags().text("id");
         String root = root(id);
         if (id.equals(Principal.DEFAULT_ACCOUNT))
@@ -85,8 +85,8 @@ public final class AccountCommands {
             throw new CommandException(
                     "account ID " + id + " is already used by user " + user + "; choose a different ID");
         }
-        Credential key = NewKey.of(run);
-        UserCommands.requireNew(files, key.getAccessKey(), "");
+        Credential key = AccessKeyGenerator.of(run);
+        UserCommands.requireUnusedKey(files, key.getAccessKey(), "");
         String name = run.flags().text("name");
         files.write(
                 IdentityFiles.USERS,
@@ -103,9 +103,9 @@ public final class AccountCommands {
         run.err().println("secret key: " + key.getSecretKey());
     }
 
-    private static String number(RandomGenerator random) {
-        StringBuilder digits = new StringBuilder(DIGITS).append(1 + random.nextInt(9));
-        while (digits.length() < DIGITS) digits.append(random.nextInt(10));
+    private static String randomAccountId(RandomGenerator random) {
+        StringBuilder digits = new StringBuilder(ACCOUNT_ID_DIGITS).append(1 + random.nextInt(9));
+        while (digits.length() < ACCOUNT_ID_DIGITS) digits.append(random.nextInt(10));
         return digits.toString();
     }
 
@@ -125,8 +125,8 @@ public final class AccountCommands {
         }
         if (run.wantsJson()) run.json(accounts);
         else
-            accounts.forEach(
-                    each -> run.out().println(each.get("id") + "\t" + each.get("name") + "\t" + each.get("email")));
+            accounts.forEach(account ->
+                    run.out().println(account.get("id") + "\t" + account.get("name") + "\t" + account.get("email")));
     }
 
     private static void delete(CommandRun run) throws CommandException, ServerCallException, IOException {

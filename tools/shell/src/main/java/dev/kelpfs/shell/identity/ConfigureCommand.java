@@ -78,11 +78,11 @@ public final class ConfigureCommand implements ShellCommand {
         FlagValues flags = run.flags();
         String name = flags.text("user");
         if (name.isEmpty()) {
-            if (FLAGS.flags().stream().anyMatch(flag -> flags.isGiven(flag.name()))) {
+            if (FLAGS.flags().stream().anyMatch(flag -> flags.isExplicitlySet(flag.name()))) {
                 throw new CommandException("-user is required; run without flags to show all users");
             }
-            for (String each : files.names(IdentityFiles.USERS))
-                run.out().println(text(UserCommands.required(files, each)));
+            for (String userName : files.names(IdentityFiles.USERS))
+                run.out().println(text(UserCommands.required(files, userName)));
             return;
         }
         Identity.Builder user = Identity.newBuilder();
@@ -118,7 +118,7 @@ public final class ConfigureCommand implements ShellCommand {
             if (user.getName().equals(ANONYMOUS))
                 throw new CommandException("the anonymous user cannot have access keys");
             if (secret.isEmpty()) throw new CommandException("-access_key requires -secret_key");
-            UserCommands.requireNew(files, id, user.getName());
+            UserCommands.requireUnusedKey(files, id, user.getName());
             removeKey(user, id);
             user.addCredentials(Credential.newBuilder()
                     .setAccessKey(id)

@@ -220,7 +220,7 @@ public final class GroupCommands {
         }
         long now = run.session().clock().instant().getEpochSecond();
         long seconds = run.flags().duration("expiry").toSeconds();
-        Credential key = NewKey.random(run.session().random());
+        Credential key = AccessKeyGenerator.random(run.session().random());
         String id = "sa-" + key.getAccessKey();
         files.write(
                 IdentityFiles.SERVICE_ACCOUNTS,
@@ -271,8 +271,8 @@ public final class GroupCommands {
         S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder();
         try {
             JsonFormat.parser().merge(PrivateFile.read(LocalPath.of(run.required("file"))), all);
-        } catch (InvalidProtocolBufferException invalid) {
-            throw new CommandException("not a valid s3.iam.export file: " + invalid.getMessage());
+        } catch (InvalidProtocolBufferException e) {
+            throw new CommandException("not a valid s3.iam.export file: " + e.getMessage());
         }
         run.out()
                 .println(all.getIdentitiesCount() + " users, " + all.getGroupsCount() + " groups, "

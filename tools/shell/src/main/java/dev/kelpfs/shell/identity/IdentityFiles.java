@@ -82,13 +82,13 @@ final class IdentityFiles {
         try {
             JsonFormat.parser().ignoringUnknownFields().merge(text.get(), record);
             return true;
-        } catch (InvalidProtocolBufferException corrupt) {
-            throw new CommandException(directory(kind) + "/" + name + SUFFIX + " is invalid: " + corrupt.getMessage());
+        } catch (InvalidProtocolBufferException e) {
+            throw new CommandException(directory(kind) + "/" + name + SUFFIX + " is invalid: " + e.getMessage());
         }
     }
 
     void write(String kind, String name, Message record) throws CommandException, IOException {
-        if (record instanceof Identity user) requireNoMember(name, user);
+        if (record instanceof Identity user) checkAccountIdAvailable(name, user);
         write(kind, name, JsonFormat.printer().preservingProtoFieldNames().print(record));
     }
 
@@ -117,7 +117,7 @@ final class IdentityFiles {
      * Rejects a user in the default account whose account ID is already used by a separate account. Gateways would
      * reject such a user as well.
      */
-    private void requireNoMember(String name, Identity user) throws CommandException, IOException {
+    private void checkAccountIdAvailable(String name, Identity user) throws CommandException, IOException {
         String account =
                 user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
         if (!AccountName.isNumber(account) || !AccountName.of(name).account().isEmpty()) return;
@@ -142,9 +142,9 @@ final class IdentityFiles {
 
     private static String checked(String name) throws CommandException {
         // Names in non-default accounts are prefixed with the account ID; validate only the unprefixed name.
-        String own = AccountName.of(name).name();
-        if (own.equals(AccountName.ROOT) || (own.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !own.startsWith(".")))
-            return name;
+        String localName = AccountName.of(name).name();
+        if (localName.equals(AccountName.ROOT)
+                || (localName.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !localName.startsWith("."))) return name;
         throw new CommandException(
                 "names must be 1 to 128 letters, digits or _+=,.@- characters and must not start with a dot, got \""
                         + name + "\"");

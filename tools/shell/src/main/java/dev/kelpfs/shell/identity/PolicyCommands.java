@@ -138,8 +138,8 @@ public final class PolicyCommands {
     private static void put(IdentityFiles files, String name, String document) throws CommandException, IOException {
         try {
             Policy.ofIdentity(document);
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException("invalid policy document: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("invalid policy document: " + e.getMessage());
         }
         files.write(IdentityFiles.POLICIES, name, document);
     }
@@ -186,8 +186,8 @@ public final class PolicyCommands {
                     + run.flags().text("role"));
         if (files.text(IdentityFiles.USERS, name).isPresent())
             throw new CommandException("user " + name + " already exists");
-        var key = NewKey.of(run);
-        UserCommands.requireNew(files, key.getAccessKey(), "");
+        var key = AccessKeyGenerator.of(run);
+        UserCommands.requireUnusedKey(files, key.getAccessKey(), "");
         String policy = name + "-" + bucket;
         put(
                 files,

@@ -160,11 +160,11 @@ public final class UserCommands {
      *
      * @param owner the one user who may already have the key
      */
-    static void requireNew(IdentityFiles files, String key, String owner) throws CommandException, IOException {
+    static void requireUnusedKey(IdentityFiles files, String key, String owner) throws CommandException, IOException {
         for (String name : files.names(IdentityFiles.USERS)) {
             boolean isTaken = !name.equals(owner)
                     && required(files, name).getCredentialsList().stream()
-                            .anyMatch(each -> each.getAccessKey().equals(key));
+                            .anyMatch(credential -> credential.getAccessKey().equals(key));
             if (isTaken) throw new CommandException("access key " + key + " already belongs to " + name);
         }
     }
@@ -179,8 +179,8 @@ public final class UserCommands {
         String name = run.required("name");
         if (files.text(IdentityFiles.USERS, name).isPresent())
             throw new CommandException("user " + name + " already exists");
-        Credential key = NewKey.of(run);
-        requireNew(files, key.getAccessKey(), "");
+        Credential key = AccessKeyGenerator.of(run);
+        requireUnusedKey(files, key.getAccessKey(), "");
         files.write(
                 IdentityFiles.USERS,
                 name,
@@ -233,8 +233,8 @@ public final class UserCommands {
     }
 
     private static void createKey(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Credential key = NewKey.of(run);
-        requireNew(files(run), key.getAccessKey(), "");
+        Credential key = AccessKeyGenerator.of(run);
+        requireUnusedKey(files(run), key.getAccessKey(), "");
         change(run, "user", user -> user.addCredentials(key));
         print(run, run.required("user"), key);
     }
@@ -254,7 +254,7 @@ public final class UserCommands {
     }
 
     private static void rotate(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Credential key = NewKey.random(run.session().random());
+        Credential key = AccessKeyGenerator.random(run.session().random());
         String old = run.required("access_key");
         change(run, "user", user -> {
             remove(user, old);

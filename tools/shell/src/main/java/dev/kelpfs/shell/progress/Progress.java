@@ -61,13 +61,13 @@ public final class Progress implements AutoCloseable {
     }
 
     /** Sets the number of bytes processed so far. */
-    public synchronized void reached(long doneBytes) {
+    public synchronized void setBytesDone(long doneBytes) {
         bytes = doneBytes;
         show();
     }
 
     /** Sets the number of items processed so far. */
-    public synchronized void counted(long doneItems) {
+    public synchronized void setItemsDone(long doneItems) {
         done = doneItems;
         show();
     }
@@ -84,9 +84,9 @@ public final class Progress implements AutoCloseable {
         return new FilterInputStream(stream) {
             @Override
             public int read() throws IOException {
-                int one = in.read();
-                if (one >= 0) add(0, 1);
-                return one;
+                int b = in.read();
+                if (b >= 0) add(0, 1);
+                return b;
             }
 
             @Override

@@ -69,8 +69,8 @@ public final class ProgressScreen {
     public OutputStream wrap(OutputStream stream) {
         return new FilterOutputStream(stream) {
             @Override
-            public void write(int one) throws IOException {
-                write(new byte[] {(byte) one}, 0, 1);
+            public void write(int b) throws IOException {
+                write(new byte[] {(byte) b}, 0, 1);
             }
 
             @Override

@@ -47,13 +47,13 @@ public record ProgressState(
     /** Formats the state as JSON, omitting unknown values. */
     String json() {
         return JsonObject.of(json -> json.put("progress", label)
-                .putIfAny("things", itemUnit)
+                .putIfPresent("things", itemUnit)
                 .put("done", done)
-                .putIfAny("all", total)
+                .putIfPresent("all", total)
                 .put("bytes", bytes)
-                .putIfAny("allBytes", totalBytes)
+                .putIfPresent("allBytes", totalBytes)
                 .put("seconds", elapsed.toSeconds())
-                .putIfAny("secondsLeft", secondsLeft()));
+                .putIfPresent("secondsLeft", secondsLeft()));
     }
 
     /** Returns the completed fraction from 0 to 1, or 0 if the total is unknown. */

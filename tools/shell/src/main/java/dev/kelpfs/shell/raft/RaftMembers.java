@@ -22,7 +22,7 @@ record RaftMembers(List<Member> members) {
         return new RaftMembers(masters
                 .callLeader(
                         "listing masters",
-                        MasterRpc.SHORT,
+                        MasterRpc.SHORT_TIMEOUT,
                         stub -> stub.raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance()))
                 .getClusterServersList()
                 .stream()
@@ -36,7 +36,7 @@ record RaftMembers(List<Member> members) {
         String id = run.required("id");
         try {
             return ServerAddress.parse(id);
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             throw new CommandException("-id must be a master's host:port, e.g. 10.0.0.4:9333, got \"" + id + "\"");
         }
     }

@@ -44,13 +44,14 @@ final class FileFilter {
                 pattern(run, "exclude", false));
     }
 
-    private static PathMatcher pattern(CommandRun run, String flag, boolean otherwise) throws CommandException {
+    private static PathMatcher pattern(CommandRun run, String flag, boolean defaultValue) throws CommandException {
         String text = run.flags().text(flag);
         try {
-            return text.isEmpty() ? path -> otherwise : FileSystems.getDefault().getPathMatcher("glob:" + text);
-        } catch (PatternSyntaxException invalid) {
-            throw new CommandException(
-                    "-" + flag + " is not a valid glob pattern (e.g. *.jpg): " + invalid.getMessage());
+            return text.isEmpty()
+                    ? path -> defaultValue
+                    : FileSystems.getDefault().getPathMatcher("glob:" + text);
+        } catch (PatternSyntaxException e) {
+            throw new CommandException("-" + flag + " is not a valid glob pattern (e.g. *.jpg): " + e.getMessage());
         }
     }
 

@@ -40,9 +40,9 @@ final class MetadataSync {
      * The most recently listed directory. Its entries are cached, because the bucket listing returns a directory's
      * objects consecutively.
      */
-    private String openDirectory = "";
+    private String cachedDirectory = "";
 
-    private Map<String, Entry> openEntries = Map.of();
+    private Map<String, Entry> cachedEntries = Map.of();
 
     /**
      * Creates a metadata sync for one directory.
@@ -63,12 +63,12 @@ final class MetadataSync {
      *     deleted
      * @param onObject called once per remote object
      */
-    Map<Action, Integer> run(boolean deletes, Runnable watcher) throws IOException {
+    Map<Action, Integer> run(boolean deleteExtra, Runnable onObject) throws IOException {
         storage.list(location.bucket(), location.key(), object -> {
             sync(object);
-            watcher.run();
+            onObject.run();
         });
-        if (deletes) deleteVanished(directory);
+        if (deleteExtra) deleteStale(directory);
         return counts;
     }
 
@@ -95,7 +95,7 @@ final class MetadataSync {
     private static boolean isPath(String path) {
         try {
             return EntryPath.parse(path).toString().equals(path);
-        } catch (EntryPathException noPath) {
+        } catch (EntryPathException e) {
             return false;
         }
     }
@@ -112,18 +112,18 @@ final class MetadataSync {
         return path.substring(path.lastIndexOf('/') + 1);
     }
 
-    private Map<String, Entry> entries(String of) throws IOException {
-        if (of.equals(openDirectory)) return openEntries;
+    private Map<String, Entry> entries(String parentPath) throws IOException {
+        if (parentPath.equals(cachedDirectory)) return cachedEntries;
         Map<String, Entry> entries = new HashMap<>();
         String last = "";
         List<Entry> page;
         do {
-            page = filer.list(of, last, "", PAGE_SIZE);
+            page = filer.list(parentPath, last, "", PAGE_SIZE);
             for (Entry entry : page) entries.put(entry.getName(), entry);
             if (!page.isEmpty()) last = page.getLast().getName();
         } while (page.size() == PAGE_SIZE);
-        openDirectory = of;
-        openEntries = entries;
+        cachedDirectory = parentPath;
+        cachedEntries = entries;
         return entries;
     }
 
@@ -150,28 +150,28 @@ final class MetadataSync {
                 .build());
     }
 
-    private void deleteVanished(String of) throws IOException {
-        for (Map.Entry<String, Entry> each : entries(of).entrySet()) {
-            String path = of + "/" + each.getKey();
-            if (each.getValue().getIsDirectory()) {
-                deleteVanished(path);
-            } else if (!seen.contains(path) && MetadataRule.isUnchanged(each.getValue())) {
-                delete(of, each.getKey());
+    private void deleteStale(String parentPath) throws IOException {
+        for (Map.Entry<String, Entry> child : entries(parentPath).entrySet()) {
+            String path = parentPath + "/" + child.getKey();
+            if (child.getValue().getIsDirectory()) {
+                deleteStale(path);
+            } else if (!seen.contains(path) && MetadataRule.isUnchanged(child.getValue())) {
+                delete(parentPath, child.getKey());
                 count(Action.DELETE);
             }
         }
     }
 
-    private void delete(String of, String name) throws IOException {
+    private void delete(String parentPath, String name) throws IOException {
         try {
             filer.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(of)
+                    .setDirectory(parentPath)
                     .setName(name)
                     .setIsDeleteData(true)
                     .addSignatures(RemoteMounts.SIGNATURE)
                     .build());
-        } catch (FilerException rejected) {
-            if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
+        } catch (FilerException e) {
+            if (e.reason() != Reason.NOT_EMPTY) throw e;
         }
     }
 }

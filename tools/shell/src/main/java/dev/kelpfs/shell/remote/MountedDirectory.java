@@ -51,8 +51,8 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
             RemoteDefinitions definitions = new RemoteDefinitions(
                     run.session().filer().client(), run.session().clock());
             run(run, List.copyOf(definitions.mounts().all().keySet()), work);
-        } catch (IOException failed) {
-            throw new CommandException(String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -72,8 +72,8 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
                 work.run(new MountedDirectory(
                         filer, definitions, path, new Location(found.storage(), found.bucket(), key)));
             }
-        } catch (IOException failed) {
-            throw new CommandException(String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -88,11 +88,11 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
     }
 
     /** Syncs the entries with the remote storage and prints a summary. */
-    void syncMetadata(CommandRun run, boolean deletes) throws IOException, CommandException {
+    void syncMetadata(CommandRun run, boolean deleteExtra) throws IOException, CommandException {
         try (RemoteStorage storage = definitions.open(location.storage());
                 Progress progress = run.progress("syncing metadata", "objects")) {
             Map<Action, Integer> counts =
-                    new MetadataSync(filer, storage, path, location).run(deletes, () -> progress.add(1, 0));
+                    new MetadataSync(filer, storage, path, location).run(deleteExtra, () -> progress.add(1, 0));
             run.out()
                     .println(path + ": " + counts.getOrDefault(Action.CREATE, 0) + " created, "
                             + counts.getOrDefault(Action.UPDATE, 0) + " updated, "

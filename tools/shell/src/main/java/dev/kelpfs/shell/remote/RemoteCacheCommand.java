@@ -38,8 +38,8 @@ public final class RemoteCacheCommand implements ShellCommand {
         flags.add(Flag.toggle("deleteLocalExtra", true, "also delete local files whose remote objects were deleted"));
         flags.add(Flag.toggle("dryRun", false, "only list the files that would be cached"));
         flags.add(Flag.toggle("cacheContent", true, "use -cacheContent=false to sync only the metadata"));
-        for (String number : List.of("concurrent", "chunkConcurrency", "downloadConcurrency")) {
-            flags.add(Flag.integer(number, 0, "download concurrency")
+        for (String flagName : List.of("concurrent", "chunkConcurrency", "downloadConcurrency")) {
+            flags.add(Flag.integer(flagName, 0, "download concurrency")
                     .unneeded("files are fetched one at a time, and the filer downloads each in parallel parts"));
         }
         return FlagTable.bare(flags);
@@ -62,22 +62,22 @@ public final class RemoteCacheCommand implements ShellCommand {
     private static void fetch(CommandRun run, MountedDirectory directory, FileFilter filter)
             throws IOException, CommandException {
         // List once up front to get the totals for the ETA; listing is cheap compared to fetching content.
-        long[] all = new long[2];
+        long[] totals = new long[2];
         directory.visit(missing(filter, (_, file) -> {
-            all[0]++;
-            all[1] += file.getRemoteEntry().getRemoteSize();
+            totals[0]++;
+            totals[1] += file.getRemoteEntry().getRemoteSize();
         }));
         int[] fetched = new int[1];
         List<String> failed = new ArrayList<>();
-        try (Progress progress = run.progress("fetching", "files").withTotal(all[0], all[1])) {
+        try (Progress progress = run.progress("fetching", "files").withTotal(totals[0], totals[1])) {
             directory.visit(missing(filter, (parent, file) -> {
                 String path = parent + "/" + file.getName();
                 run.out().println("CACHE: " + path);
                 try {
                     directory.filer().fetchRemote(path);
                     fetched[0]++;
-                } catch (IOException notFetched) {
-                    run.err().println(path + ": " + notFetched.getMessage());
+                } catch (IOException e) {
+                    run.err().println(path + ": " + e.getMessage());
                     failed.add(path);
                 }
                 progress.add(1, file.getRemoteEntry().getRemoteSize());

@@ -110,8 +110,8 @@ public final class RemoteConfigureCommand implements ShellCommand {
             }
             if (flags.isOn("delete")) definitions.delete(name);
             else definitions.save(definition(flags));
-        } catch (IOException failed) {
-            throw new CommandException(String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -126,7 +126,7 @@ public final class RemoteConfigureCommand implements ShellCommand {
                 RemoteConf.newBuilder().setName(flags.text("name")).setType(type);
         for (Flag flag : flags().flags()) {
             if (!flag.name().startsWith(type + ".")) {
-                if (flag.name().indexOf('.') < 0 || !flags.isGiven(flag.name())) continue;
+                if (flag.name().indexOf('.') < 0 || !flags.isExplicitlySet(flag.name())) continue;
                 throw new CommandException("-" + flag.name() + " does not apply to -type=" + type);
             }
             String field = PREFIXES.getOrDefault(type, type)
@@ -153,8 +153,8 @@ public final class RemoteConfigureCommand implements ShellCommand {
         try {
             RemoteStorages.open(storage, EndpointPolicy.ANY).close();
             return storage;
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException("invalid remote storage configuration: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("invalid remote storage configuration: " + e.getMessage());
         }
     }
 

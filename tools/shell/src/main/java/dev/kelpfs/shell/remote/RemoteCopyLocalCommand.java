@@ -61,14 +61,14 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
                 filter::matches,
                 run.session().ticker())) {
             List<String> failed = new ArrayList<>();
-            int uploaded = each(run, "COPY", update.uploads(), update::upload, failed);
+            int uploaded = applyToAll(run, "COPY", update.uploads(), update::upload, failed);
             if (!failed.isEmpty()) {
                 throw new CommandException("failed to upload " + failed.size() + " files, including "
                         + failed.getFirst() + "; nothing was deleted");
             }
-            List<String> surplus = run.flags().isOn("delete") ? update.surplus() : List.of();
+            List<String> surplus = run.flags().isOn("delete") ? update.orphanedObjects() : List.of();
             surplus = surplus.stream().filter(filter::matchesName).toList();
-            int deleted = each(run, "DELETE", surplus, update::delete, failed);
+            int deleted = applyToAll(run, "DELETE", surplus, update::delete, failed);
             run.out().println(uploaded + " files uploaded, " + deleted + " objects deleted");
             if (!failed.isEmpty()) throw new CommandException("failed to delete " + failed.size() + " objects");
         }
@@ -80,7 +80,7 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
         void run(String path) throws IOException;
     }
 
-    private static int each(CommandRun run, String label, List<String> paths, Work work, List<String> failed) {
+    private static int applyToAll(CommandRun run, String label, List<String> paths, Work work, List<String> failed) {
         int done = 0;
         try (Progress progress = run.progress(label, "files").withTotal(paths.size(), 0)) {
             for (String path : paths) {
@@ -89,8 +89,8 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
                 try {
                     work.run(path);
                     done++;
-                } catch (IOException rejected) {
-                    run.err().println(path + ": " + rejected.getMessage());
+                } catch (IOException e) {
+                    run.err().println(path + ": " + e.getMessage());
                     failed.add(path);
                 }
                 progress.add(1, 0);

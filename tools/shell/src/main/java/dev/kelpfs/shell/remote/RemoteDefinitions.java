@@ -47,10 +47,9 @@ final class RemoteDefinitions {
     private static RemoteConf parse(Entry file) throws IOException {
         try {
             return RemoteConf.parseFrom(file.getContent());
-        } catch (InvalidProtocolBufferException corrupt) {
+        } catch (InvalidProtocolBufferException e) {
             throw new IOException(
-                    "cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + corrupt.getMessage(),
-                    corrupt);
+                    "cannot parse " + RemoteMounts.DIRECTORY + "/" + file.getName() + ": " + e.getMessage(), e);
         }
     }
 

@@ -76,17 +76,17 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
             }
         }
         bucketsByPath.keySet().removeAll(definitions.mounts().all().keySet());
-        for (Map.Entry<String, String> each : bucketsByPath.entrySet()) {
-            run.out().println(each.getKey() + " " + storage + "/" + each.getValue());
+        for (Map.Entry<String, String> mount : bucketsByPath.entrySet()) {
+            run.out().println(mount.getKey() + " " + storage + "/" + mount.getValue());
             if (!run.flags().isOn("apply")) continue;
             RemoteMountCommand.mount(
                     run,
                     filer,
                     definitions,
-                    each.getKey(),
+                    mount.getKey(),
                     RemoteStorageLocation.newBuilder()
                             .setName(storage)
-                            .setBucket(each.getValue())
+                            .setBucket(mount.getValue())
                             .setPath("/")
                             .build(),
                     false);
@@ -99,9 +99,8 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
     private static PathMatcher matcher(String pattern) throws CommandException {
         try {
             return pattern.isEmpty() ? name -> true : FileSystems.getDefault().getPathMatcher("glob:" + pattern);
-        } catch (PatternSyntaxException invalid) {
-            throw new CommandException(
-                    "-bucketPattern is not a valid glob pattern (e.g. photos-*): " + invalid.getMessage());
+        } catch (PatternSyntaxException e) {
+            throw new CommandException("-bucketPattern is not a valid glob pattern (e.g. photos-*): " + e.getMessage());
         }
     }
 }

@@ -25,10 +25,10 @@ public final class RemoteMountCommand implements ShellCommand {
     /** File mode of a new directory. */
     private static final int DIRECTORY_MODE = 1 << 31 | 0771;
     /** Limits on the search for a probe file, which is fetched to verify that the filer can read the remote storage. */
-    private static final int PROBED_ENTRIES = 1000;
+    private static final int MAX_PROBE_ENTRIES = 1000;
 
-    private static final int PROBED_DEPTH = 10;
-    private static final long PROBED_BYTES = 1 << 20;
+    private static final int MAX_PROBE_DEPTH = 10;
+    private static final long MAX_PROBE_BYTES = 1 << 20;
 
     @Override
     public String name() {
@@ -78,8 +78,8 @@ public final class RemoteMountCommand implements ShellCommand {
                         MountedDirectory.path(run),
                         location(run.required("remote")),
                         run.flags().isOn("nonempty"));
-        } catch (IOException failed) {
-            throw new CommandException(String.valueOf(failed.getMessage()));
+        } catch (IOException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 
@@ -134,9 +134,9 @@ public final class RemoteMountCommand implements ShellCommand {
         if (probe.isEmpty()) return;
         try {
             filer.fetchRemote(probe.get());
-        } catch (IOException unreadable) {
+        } catch (IOException e) {
             throw new CommandException("metadata for " + path + " was synced, but the filer cannot read its files: "
-                    + unreadable.getMessage() + "; fix the problem, or undo the mount with remote.unmount -dir="
+                    + e.getMessage() + "; fix the problem, or undo the mount with remote.unmount -dir="
                     + path);
         }
     }
@@ -144,14 +144,14 @@ public final class RemoteMountCommand implements ShellCommand {
     /** Finds a small file to use as a probe, checking only the first entries of a few directories. */
     private static Optional<String> smallFile(FilerClient filer, String path) throws IOException {
         String directory = path;
-        for (int depth = 0; depth < PROBED_DEPTH; depth++) {
-            List<Entry> entries = filer.list(directory, "", "", PROBED_ENTRIES);
+        for (int depth = 0; depth < MAX_PROBE_DEPTH; depth++) {
+            List<Entry> entries = filer.list(directory, "", "", MAX_PROBE_ENTRIES);
             Optional<Entry> smallest = entries.stream()
                     .filter(entry ->
                             !entry.getIsDirectory() && entry.getRemoteEntry().getRemoteSize() > 0)
                     .min(Comparator.comparingLong(
                             entry -> entry.getRemoteEntry().getRemoteSize()));
-            if (smallest.isPresent() && smallest.get().getRemoteEntry().getRemoteSize() <= PROBED_BYTES) {
+            if (smallest.isPresent() && smallest.get().getRemoteEntry().getRemoteSize() <= MAX_PROBE_BYTES) {
                 return Optional.of(directory + "/" + smallest.get().getName());
             }
             Optional<Entry> subdirectory =

@@ -81,7 +81,7 @@ public final class RemoteUncacheCommand implements ShellCommand {
 
     /** Builds the eviction request, which is rejected if the file was modified after it was listed. */
     private static UpdateEntryRequest request(String directory, Entry file) {
-        Entry without = file.toBuilder()
+        Entry evicted = file.toBuilder()
                 .clearChunks()
                 .setRemoteEntry(file.getRemoteEntry().toBuilder().setLastLocalSyncTsNs(0))
                 .build();
@@ -91,7 +91,7 @@ public final class RemoteUncacheCommand implements ShellCommand {
                 .build();
         return UpdateEntryRequest.newBuilder()
                 .setDirectory(directory)
-                .setEntry(without)
+                .setEntry(evicted)
                 .setCondition(WriteCondition.newBuilder().addClauses(unchanged))
                 .addSignatures(RemoteMounts.SIGNATURE)
                 .build();

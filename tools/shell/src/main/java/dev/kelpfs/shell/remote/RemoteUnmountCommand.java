@@ -95,11 +95,11 @@ public final class RemoteUnmountCommand implements ShellCommand {
         Map<String, String> objects = Map.of();
         try {
             objects = directory.objects();
-        } catch (IOException unreachable) {
-            if (!isForced) throw unreachable;
+        } catch (IOException e) {
+            if (!isForced) throw e;
         }
-        for (Map.Entry<String, String> each : cached.entrySet()) {
-            if (!each.getValue().equals(objects.get(each.getKey()))) changed.add(each.getKey());
+        for (Map.Entry<String, String> cachedFile : cached.entrySet()) {
+            if (!cachedFile.getValue().equals(objects.get(cachedFile.getKey()))) changed.add(cachedFile.getKey());
         }
         return changed;
     }
@@ -133,8 +133,8 @@ public final class RemoteUnmountCommand implements ShellCommand {
                             entry.getIsDirectory() ? 0 : entry.getAttributes().getMtime())
                     .addSignatures(RemoteMounts.SIGNATURE)
                     .build());
-        } catch (FilerException rejected) {
-            if (rejected.reason() != Reason.NOT_EMPTY) throw rejected;
+        } catch (FilerException e) {
+            if (e.reason() != Reason.NOT_EMPTY) throw e;
         }
     }
 }

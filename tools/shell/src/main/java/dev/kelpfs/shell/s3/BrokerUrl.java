@@ -35,8 +35,8 @@ final class BrokerUrl {
         if (schemes == null) throw new CommandException("-url does not apply to -kind=" + kind);
         List<String> hosts = new ArrayList<>();
         Map<String, String> common = Map.of();
-        for (String each : text.split(",")) {
-            URI url = parse(schemes, each.strip());
+        for (String item : text.split(",")) {
+            URI url = parse(schemes, item.strip());
             Map<String, String> settings = login(kind, url.getRawUserInfo());
             if (url.getScheme().equals(schemes.getLast())) settings.put("tls_enabled", "true");
             String path = url.getRawPath().replaceFirst("^/", "");
@@ -60,7 +60,7 @@ final class BrokerUrl {
                     && url.getRawFragment() == null
                     && (hasPath || url.getRawPath().length() < 2);
             if (url.getHost() != null && schemes.contains(url.getScheme()) && isPlain) return url;
-        } catch (URISyntaxException invalid) {
+        } catch (URISyntaxException e) {
             // Swallow the exception, because its message contains the full URL with any password; a generic error is
             // thrown below.
         }

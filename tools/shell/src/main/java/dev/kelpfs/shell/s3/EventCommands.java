@@ -108,7 +108,7 @@ public final class EventCommands {
     private EventCommands() {}
 
     public static List<ShellCommand> all() {
-        List<Flag> own = List.of(
+        List<Flag> commonFlags = List.of(
                 Flag.text("name", "", "target name; letters, digits, - and _ only"),
                 Flag.text("kind", "webhook", "webhook, kafka, nats or amqp"),
                 Flag.text(
@@ -126,7 +126,7 @@ public final class EventCommands {
                 lists all targets and their delivery lag. Use the printed ARN in bucket notification configurations.
 
                     s3.events -name=hook -endpoint=https://example.com/hook""",
-                Stream.concat(own.stream(), FLAGS.stream()).toList(),
+                Stream.concat(commonFlags.stream(), FLAGS.stream()).toList(),
                 EventCommands::run));
     }
 
@@ -158,7 +158,7 @@ public final class EventCommands {
             if (!value.isEmpty() && parts.containsKey(flag.name())) {
                 throw new CommandException("-" + flag.name() + " is already specified in -url; use only one of them");
             }
-            json.putIfAny(flag.name(), parts.getOrDefault(flag.name(), value));
+            json.putIfPresent(flag.name(), parts.getOrDefault(flag.name(), value));
         }
         for (String setting : REQUIRED.getOrDefault(kind, List.of())) {
             if (!parts.containsKey(setting)) run.required(setting);
@@ -195,13 +195,14 @@ public final class EventCommands {
             throws CommandException, ServerCallException, IOException {
         if (filer.find(path(name)).isEmpty())
             throw new CommandException("target " + name + " not found; run s3.events to list the targets");
-        List<String> using = Buckets.of(run).all().stream()
+        List<String> dependentBuckets = Buckets.of(run).all().stream()
                 .filter(bucket -> Buckets.text(bucket, RULES).matches("(?s).*>arn:[^<]*:" + name + "(:[^<:]*)?<.*"))
                 .map(Entry::getName)
                 .toList();
-        if (!using.isEmpty()) {
-            throw new CommandException("target " + name + " is still used by buckets " + String.join(", ", using)
-                    + "; update them first with aws s3api put-bucket-notification-configuration");
+        if (!dependentBuckets.isEmpty()) {
+            throw new CommandException(
+                    "target " + name + " is still used by buckets " + String.join(", ", dependentBuckets)
+                            + "; update them first with aws s3api put-bucket-notification-configuration");
         }
         remove(filer, DIRECTORY, name + SUFFIX);
         remove(filer, DELIVERIES, name);
@@ -254,8 +255,8 @@ public final class EventCommands {
     private static Map<?, ?> settings(String name, Entry file) throws CommandException {
         try {
             return new JsonMapper().readValue(file.getContent().toStringUtf8(), Map.class);
-        } catch (JacksonException corrupt) {
-            throw new CommandException(path(name) + " is not valid JSON: " + corrupt.getMessage());
+        } catch (JacksonException e) {
+            throw new CommandException(path(name) + " is not valid JSON: " + e.getMessage());
         }
     }
 

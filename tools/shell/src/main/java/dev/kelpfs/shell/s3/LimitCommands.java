@@ -28,8 +28,8 @@ import java.util.stream.Stream;
 
 /** Commands for quotas, incomplete multipart uploads and request limits. */
 public final class LimitCommands {
-    private static final String BREAKER = "/etc/s3/circuit_breaker.json";
-    private static final int BREAKER_MODE = 0644;
+    private static final String CIRCUIT_BREAKER_FILE = "/etc/s3/circuit_breaker.json";
+    private static final int CIRCUIT_BREAKER_FILE_MODE = 0644;
     private static final Flag NAME = Flag.text("name", "", "bucket name");
     private static final List<String> ACTIONS = List.of("Read", "Write", "List", "Tagging", "Admin");
 
@@ -86,7 +86,7 @@ public final class LimitCommands {
         Buckets buckets = Buckets.of(run);
         Entry bucket = buckets.required(run);
         long old = bucket.getQuota();
-        String operation = run.flags().isGiven("sizeMB") && !run.flags().isGiven("op")
+        String operation = run.flags().isExplicitlySet("sizeMB") && !run.flags().isExplicitlySet("op")
                 ? "set"
                 : run.flags().text("op");
         long quota = switch (operation) {
@@ -100,12 +100,12 @@ public final class LimitCommands {
         if (operation.equals("set") && quota <= 0)
             throw new CommandException("-sizeMB must be greater than 0; use -op=remove to remove the quota");
         if (quota != old) buckets.update(bucket.toBuilder().setQuota(quota).build());
-        if (quota <= 0 && quota != old) release(buckets, bucket.getName());
+        if (quota <= 0 && quota != old) clearReadOnly(buckets, bucket.getName());
         run.out().println("bucket quota: " + (Math.abs(quota) >> 20) + "MiB" + (quota < 0 ? " (disabled)" : ""));
     }
 
     /** Clears a read-only rule set by {@code s3.bucket.quota.enforce}. */
-    private static void release(Buckets buckets, String bucket) throws CommandException, IOException {
+    private static void clearReadOnly(Buckets buckets, String bucket) throws CommandException, IOException {
         String prefix = buckets.path(bucket) + "/";
         PathRulesText.change(
                 buckets.filer(),
@@ -193,14 +193,15 @@ public final class LimitCommands {
     private static void circuitBreaker(CommandRun run) throws CommandException, ServerCallException, IOException {
         boolean isScoped =
                 run.flags().isOn("global") || !run.flags().text("buckets").isEmpty();
-        if (!isScoped && Stream.of("actions", "values", "type", "disable").anyMatch(run.flags()::isGiven)) {
+        if (!isScoped && Stream.of("actions", "values", "type", "disable").anyMatch(run.flags()::isExplicitlySet)) {
             throw new CommandException("specify the scope of the limits: -global, -buckets, or both");
         }
         boolean isChanging = isScoped || run.flags().isOn("delete");
         boolean applies = isChanging && run.flags().isOn("apply");
-        SharedSettings file = new SharedSettings(run.session().filer().client(), BREAKER, BREAKER_MODE);
+        SharedSettings file =
+                new SharedSettings(run.session().filer().client(), CIRCUIT_BREAKER_FILE, CIRCUIT_BREAKER_FILE_MODE);
         byte[][] limits = new byte[1][];
-        if (applies) file.change(now -> limits[0] = limits(run, now));
+        if (applies) file.change(current -> limits[0] = limits(run, current));
         else limits[0] = limits(run, file.read());
         run.out().println(new String(limits[0], StandardCharsets.UTF_8));
         if (isChanging && !applies) run.err().println("dry run: no changes saved; use -apply to save them");
@@ -211,15 +212,15 @@ public final class LimitCommands {
      *
      * @param current the stored JSON; empty if no limits are configured
      */
-    private static byte[] limits(CommandRun run, byte[] now) throws CommandException, IOException {
+    private static byte[] limits(CommandRun run, byte[] current) throws CommandException, IOException {
         S3CircuitBreakerConfig.Builder limits = S3CircuitBreakerConfig.newBuilder();
-        if (now.length > 0)
-            JsonFormat.parser().ignoringUnknownFields().merge(new String(now, StandardCharsets.UTF_8), limits);
+        if (current.length > 0)
+            JsonFormat.parser().ignoringUnknownFields().merge(new String(current, StandardCharsets.UTF_8), limits);
         boolean isGlobal = run.flags().isOn("global");
         List<String> buckets = items(run.flags().text("buckets"));
         boolean deletes = run.flags().isOn("delete");
         if (deletes && !isGlobal && buckets.isEmpty()) limits.clear();
-        if (isGlobal && deletes && !run.flags().isGiven("actions")) limits.clearGlobal();
+        if (isGlobal && deletes && !run.flags().isExplicitlySet("actions")) limits.clearGlobal();
         else if (isGlobal) limits.setGlobal(changed(run, limits.getGlobal()));
         for (String bucket : buckets) {
             limits.putBuckets(

@@ -32,7 +32,7 @@ final class VersionsAudit {
     private static final String LATEST = "Seaweed-X-Amz-Latest-Version-";
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
     /** Attributes that mark a directory entry as an S3 object. */
-    private static final List<String> OBJECT = List.of("Kelp-Folder-Marker", "Seaweed-X-Amz-ETag");
+    private static final List<String> OBJECT_ATTRIBUTES = List.of("Kelp-Folder-Marker", "Seaweed-X-Amz-ETag");
 
     private final Buckets buckets;
     private final boolean heals;
@@ -79,8 +79,8 @@ final class VersionsAudit {
     private static void run(CommandRun run) throws CommandException, ServerCallException, IOException {
         VersionsAudit audit = new VersionsAudit(Buckets.of(run), run.flags().isOn("heal"));
         boolean showsAll = run.flags().isOn("v");
-        String top = run.flags().text("prefix").replaceAll("^/+|/+$", "");
-        String directory = top.isEmpty() ? audit.buckets.directory() : audit.buckets.path(top);
+        String prefix = run.flags().text("prefix").replaceAll("^/+|/+$", "");
+        String directory = prefix.isEmpty() ? audit.buckets.directory() : audit.buckets.path(prefix);
         if (audit.buckets.filer().find(directory).filter(Entry::getIsDirectory).isEmpty()) {
             throw new CommandException("directory " + directory + " not found");
         }
@@ -95,9 +95,9 @@ final class VersionsAudit {
             run.json(Map.of("directories", audit.found, "totals", totals));
             return;
         }
-        audit.found.forEach(each -> run.out()
-                .println(each.get("path") + "\t" + each.get("state")
-                        + (Boolean.TRUE.equals(each.get("healed")) ? "\thealed" : "")));
+        audit.found.forEach(row -> run.out()
+                .println(row.get("path") + "\t" + row.get("state")
+                        + (Boolean.TRUE.equals(row.get("healed")) ? "\thealed" : "")));
         totals.forEach((state, count) -> run.out().println(state + ": " + count));
     }
 
@@ -109,7 +109,7 @@ final class VersionsAudit {
         boolean isObject = entry.getChunksCount() > 0
                 || !entry.getContent().isEmpty()
                 || !entry.getAttributes().getMime().isEmpty()
-                || OBJECT.stream().anyMatch(entry::containsExtended);
+                || OBJECT_ATTRIBUTES.stream().anyMatch(entry::containsExtended);
         return entry.getIsDirectory()
                 && entry.getName().endsWith(SUFFIX)
                 && !isObject
@@ -154,9 +154,8 @@ final class VersionsAudit {
                 }
             }
             return true;
-        } catch (FilerException rejected) {
-            if (rejected.reason() != Reason.NOT_EMPTY && rejected.reason() != Reason.PRECONDITION_FAILED)
-                throw rejected;
+        } catch (FilerException e) {
+            if (e.reason() != Reason.NOT_EMPTY && e.reason() != Reason.PRECONDITION_FAILED) throw e;
             return false;
         }
     }

@@ -30,7 +30,7 @@ public final class SleepCommand implements ShellCommand {
         int seconds;
         try {
             seconds = Integer.parseInt(text);
-        } catch (NumberFormatException notANumber) {
+        } catch (NumberFormatException e) {
             seconds = 0;
         }
         if (seconds < 1 || seconds > MAX_SECONDS) {

@@ -52,8 +52,8 @@ public record SharedSettings(FilerClient filer, String path, int mode) {
             try {
                 filer.data().storeIf(unchanged(file), path, new ByteArrayInputStream(next), attributes.build());
                 return;
-            } catch (FilerException rejected) {
-                if (rejected.reason() != Reason.PRECONDITION_FAILED || attempt == MAX_ATTEMPTS) throw rejected;
+            } catch (FilerException e) {
+                if (e.reason() != Reason.PRECONDITION_FAILED || attempt == MAX_ATTEMPTS) throw e;
             }
         }
     }

@@ -30,7 +30,9 @@ public record ClusterTopology(
     /** Returns the master's raw response. */
     public static VolumeListResponse response(MasterRpc masters) throws ServerCallException {
         return masters.callLeader(
-                "listing volumes", MasterRpc.SHORT, stub -> stub.volumeList(VolumeListRequest.getDefaultInstance()));
+                "listing volumes",
+                MasterRpc.SHORT_TIMEOUT,
+                stub -> stub.volumeList(VolumeListRequest.getDefaultInstance()));
     }
 
     /** Returns the part of a response that matches a filter. Has no side effects. */

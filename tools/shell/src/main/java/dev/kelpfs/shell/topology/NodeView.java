@@ -32,7 +32,7 @@ public record NodeView(String id, String address, List<DiskUsage> usage, List<Di
     private static String address(String text, int grpcPort) {
         try {
             return ServerAddress.parse(text, grpcPort).toString();
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             return text;
         }
     }
@@ -54,7 +54,7 @@ public record NodeView(String id, String address, List<DiskUsage> usage, List<Di
     private static Optional<ServerAddress> parsed(String text) {
         try {
             return Optional.of(ServerAddress.parse(text));
-        } catch (IllegalArgumentException invalid) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }

@@ -121,8 +121,8 @@ public final class PlannedSteps {
                     topology,
                     EcCluster.of(topology, new ReportedRatios(run.session().channels()))
                             .readable());
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException("the master reported an invalid server address: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("the master reported an invalid server address: " + e.getMessage());
         }
     }
 
@@ -170,7 +170,7 @@ public final class PlannedSteps {
             failed = outcomes.stream().filter(outcome -> !outcome.done()).toList();
             if (!run.holdsLock()) throw new CommandException(run.lockLost());
             if (failed.size() == outcomes.size()) roundsWithoutProgress++;
-            awaitSeen(outcomes);
+            awaitTopologyUpdate(outcomes);
             plan = planner.plan(cluster(run));
         }
         end(plan, failed, rows);
@@ -182,7 +182,7 @@ public final class PlannedSteps {
                 .getFirst();
         if (json) run.json(List.of(Row.of(step, outcome.done(), outcome.text())));
         if (!outcome.done()) throw new CommandException(outcome.text());
-        awaitSeen(List.of(outcome));
+        awaitTopologyUpdate(List.of(outcome));
     }
 
     private List<Outcome> apply(PlanRunner runner, List<VolumeStep> plan) throws InterruptedException {
@@ -219,17 +219,18 @@ public final class PlannedSteps {
     }
 
     /** Waits until the master's topology reflects the completed steps, so that the next plan does not repeat them. */
-    private void awaitSeen(List<Outcome> outcomes) throws ServerCallException, CommandException, InterruptedException {
+    private void awaitTopologyUpdate(List<Outcome> outcomes)
+            throws ServerCallException, CommandException, InterruptedException {
         List<VolumeStep> done =
                 outcomes.stream().filter(Outcome::done).map(Outcome::step).toList();
         for (int polls = 0; polls < MAX_POLLS && !done.isEmpty(); polls++) {
             ClusterView now = cluster(run);
-            if (done.stream().allMatch(step -> isSeen(step, now))) return;
+            if (done.stream().allMatch(step -> isReflected(step, now))) return;
             run.session().pause().sleep(POLL_INTERVAL);
         }
     }
 
-    private static boolean isSeen(VolumeStep step, ClusterView now) {
+    private static boolean isReflected(VolumeStep step, ClusterView now) {
         return switch (step) {
             case VolumeStep.Add add ->
                 now.volume(add.volume().id())

@@ -42,7 +42,7 @@ final class TopologyText {
     }
 
     /** Returns the top-level topology line. */
-    static String head(ClusterTopology topology) {
+    static String header(ClusterTopology topology) {
         return "Topology volumeSizeLimit:" + topology.volumeSizeLimitMb() + " MB" + usage(topology.usage());
     }
 
@@ -51,7 +51,7 @@ final class TopologyText {
     }
 
     private void topology(ClusterTopology topology) {
-        line(0, head(topology));
+        line(0, header(topology));
         topology.dataCenters().forEach(this::center);
         VolumeTotals sums = topology.sums();
         text.append("total size:").append(sums.size()).append(" file_count:").append(sums.fileCount());

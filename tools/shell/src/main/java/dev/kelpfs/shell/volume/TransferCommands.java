@@ -63,9 +63,9 @@ public final class TransferCommands {
             throws CommandException, ServerCallException, InterruptedException {
         boolean apply = PlannedSteps.applies(run);
         ClusterView cluster = PlannedSteps.cluster(run);
-        ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
-        VolumeReplica source = ClusterParts.replica(cluster, volume, run.required("source"));
-        StorageServer target = ClusterParts.server(cluster, run.required("target"));
+        ReplicatedVolume volume = ClusterLookup.volume(cluster, run.required("volumeId"));
+        VolumeReplica source = ClusterLookup.replica(cluster, volume, run.required("source"));
+        StorageServer target = ClusterLookup.server(cluster, run.required("target"));
         if (volume.isOn(target)) throw new CommandException("volume " + volume.id() + " is already on " + target);
         VolumeStep step = transfer.step(volume, source, target);
         PlannedSteps steps =

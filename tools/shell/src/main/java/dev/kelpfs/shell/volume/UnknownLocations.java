@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 final class UnknownLocations {
     private UnknownLocations() {}
 
-    static List<String> warnings(ClusterTopology whole, VolumeFilter filter) {
-        List<DataCenterView> centers = whole.dataCenters();
+    static List<String> warnings(ClusterTopology topology, VolumeFilter filter) {
+        List<DataCenterView> centers = topology.dataCenters();
         List<RackView> racks =
                 centers.stream().flatMap(center -> center.racks().stream()).toList();
         List<String> warnings = new ArrayList<>();
@@ -28,9 +28,9 @@ final class UnknownLocations {
         if (racks.stream().noneMatch(rack -> filter.acceptsRack(rack.id()))) {
             warnings.add(warning("rack", filter.rack(), racks.stream().map(RackView::id)));
         }
-        if (whole.nodes().noneMatch(filter::acceptsNode)) {
+        if (topology.nodes().noneMatch(filter::acceptsNode)) {
             warnings.add(
-                    warning("volume server", filter.dataNode(), whole.nodes().map(NodeView::id)));
+                    warning("volume server", filter.dataNode(), topology.nodes().map(NodeView::id)));
         }
         return centers.isEmpty() ? List.of() : warnings;
     }

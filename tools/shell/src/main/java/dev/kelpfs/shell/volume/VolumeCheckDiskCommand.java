@@ -59,7 +59,7 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
         if (apply) run.requireLock();
         ClusterView cluster = PlannedSteps.cluster(run);
         String id = run.flags().text("volumeId");
-        List<ReplicatedVolume> volumes = id.isEmpty() ? cluster.volumes() : List.of(ClusterParts.volume(cluster, id));
+        List<ReplicatedVolume> volumes = id.isEmpty() ? cluster.volumes() : List.of(ClusterLookup.volume(cluster, id));
         ReplicaReconciler reconciler =
                 new ReplicaReconciler(run.session().channels(), run.session().random());
         List<Row> rows = new ArrayList<>();
@@ -96,7 +96,7 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
                     "volume " + volume.id() + " has conflicting replicas: " + volume.conflict()));
         }
         try {
-            return PresentVolume.with(
+            return VolumeRetry.with(
                             run,
                             volume,
                             current -> reconciler.reconcile(
@@ -106,9 +106,8 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
                                             .toList(),
                                     apply ? ReplicaReconciler.Mode.RECONCILE : ReplicaReconciler.Mode.COMPARE))
                     .map(result -> new Row(volume.id().value(), result.equal(), result.text()));
-        } catch (StepFailedException failed) {
-            return Optional.of(
-                    new Row(volume.id().value(), false, "volume " + volume.id() + ": " + failed.getMessage()));
+        } catch (StepFailedException e) {
+            return Optional.of(new Row(volume.id().value(), false, "volume " + volume.id() + ": " + e.getMessage()));
         }
     }
 }

@@ -66,10 +66,10 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
         ClusterView cluster = PlannedSteps.cluster(run);
         List<ReplicatedVolume> volumes = id.isEmpty()
                 ? cluster.volumes().stream()
-                        .filter(each -> VolumeFilter.matchesCollection(
-                                pattern, each.collection().text()))
+                        .filter(candidate -> VolumeFilter.matchesCollection(
+                                pattern, candidate.collection().text()))
                         .toList()
-                : List.of(ClusterParts.volume(cluster, id));
+                : List.of(ClusterLookup.volume(cluster, id));
         List<String> failures = new ArrayList<>();
         for (ReplicatedVolume volume : volumes) {
             for (StorageServer server : volume.servers()) {
@@ -83,7 +83,7 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
                         .send(
                                 "changing the replication of volume " + volume.id(),
                                 server.address(),
-                                MasterRpc.LONG,
+                                MasterRpc.LONG_TIMEOUT,
                                 stub -> stub.volumeConfigure(request))
                         .getError();
                 if (error.isEmpty())
@@ -98,8 +98,8 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
     private static String replication(CommandRun run) throws CommandException {
         try {
             return ReplicaPlacement.parse(run.required("replication")).toString();
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException("-replication: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("-replication: " + e.getMessage());
         }
     }
 }

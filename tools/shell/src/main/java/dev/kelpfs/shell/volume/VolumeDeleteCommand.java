@@ -64,7 +64,7 @@ public final class VolumeDeleteCommand implements ShellCommand {
         boolean apply = run.flags().isOn(PlannedSteps.APPLY.name());
         if (apply) run.requireLock();
         String node = run.required("node");
-        long volume = VolumeIdFlags.one(run.required("volumeId"));
+        long volume = VolumeIdFlags.parse(run.required("volumeId"));
         Duration limit = run.flags().duration("timeout");
         if (limit.isNegative()) throw new CommandException("-timeout must not be negative");
         ClusterTopology topology = ClusterTopology.fetch(run.session().masters());
@@ -105,8 +105,8 @@ public final class VolumeDeleteCommand implements ShellCommand {
     private static void deleteSurplus(CommandRun run, String node)
             throws CommandException, ServerCallException, InterruptedException {
         ClusterView cluster = PlannedSteps.cluster(run);
-        ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
-        VolumeReplica surplus = ClusterParts.replica(cluster, volume, node);
+        ReplicatedVolume volume = ClusterLookup.volume(cluster, run.required("volumeId"));
+        VolumeReplica surplus = ClusterLookup.replica(cluster, volume, node);
         List<VolumeReplica> kept = volume.replicas().stream()
                 .filter(other -> !other.equals(surplus))
                 .toList();
@@ -115,9 +115,9 @@ public final class VolumeDeleteCommand implements ShellCommand {
                 throw new CommandException("volume " + volume.id() + ": " + volume.conflict());
             new PlannedSteps(run, 0, false)
                     .runStep(new VolumeStep.Trim(volume, surplus, kept, "has a replica selected for deletion"));
-        } catch (CommandException failed) {
+        } catch (CommandException e) {
             throw new CommandException(
-                    failed.getMessage() + "; if this replica is bad, use -keepFiles=false to delete it anyway");
+                    e.getMessage() + "; if this replica is bad, use -keepFiles=false to delete it anyway");
         }
     }
 
@@ -132,9 +132,9 @@ public final class VolumeDeleteCommand implements ShellCommand {
                     Duration.ofSeconds(10),
                     stub -> stub.volumeStatus(request));
             return true;
-        } catch (ServerCallException rejected) {
-            if (ErrorCode.of(rejected) == ErrorCode.VOLUME_NOT_FOUND) return false;
-            throw rejected;
+        } catch (ServerCallException e) {
+            if (ErrorCode.of(e) == ErrorCode.VOLUME_NOT_FOUND) return false;
+            throw e;
         }
     }
 }

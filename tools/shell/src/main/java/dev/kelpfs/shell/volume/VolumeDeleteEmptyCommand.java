@@ -59,7 +59,7 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
         boolean apply = run.flags().isOn("apply") || run.flags().isOn("force");
         if (apply) run.requireLock();
         Duration quiet = run.flags().duration("quietFor");
-        long latest = run.session().clock().instant().minus(quiet).getEpochSecond();
+        long cutoffSeconds = run.session().clock().instant().minus(quiet).getEpochSecond();
         String pattern = run.flags().text("collectionPattern");
         if (!pattern.isEmpty())
             KnownCollections.requireMatch(run, pattern, name -> VolumeFilter.matchesCollection(pattern, name));
@@ -67,7 +67,7 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
         for (ReplicatedVolume volume : PlannedSteps.cluster(run).volumes()) {
             boolean chosen =
                     VolumeFilter.matchesCollection(pattern, volume.collection().text())
-                            && volume.replicas().stream().allMatch(replica -> isEmpty(replica, latest));
+                            && volume.replicas().stream().allMatch(replica -> isEmpty(replica, cutoffSeconds));
             if (!chosen) continue;
             run.out().println("volume " + volume.id() + " is empty on " + volume.servers());
             if (apply) delete(run, volume, failures);
@@ -76,10 +76,10 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
         if (!apply) run.out().println("dry run: nothing deleted; use -apply to delete the volumes");
     }
 
-    private static boolean isEmpty(VolumeReplica replica, long latest) {
+    private static boolean isEmpty(VolumeReplica replica, long cutoffSeconds) {
         return replica.bytes() <= SUPERBLOCK_BYTES
                 && replica.modifiedEpochSeconds() > 0
-                && replica.modifiedEpochSeconds() <= latest;
+                && replica.modifiedEpochSeconds() <= cutoffSeconds;
     }
 
     private static void delete(CommandRun run, ReplicatedVolume volume, List<String> failures) throws CommandException {
@@ -95,11 +95,11 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
                         .send(
                                 "deleting volume " + volume.id(),
                                 replica.server().address(),
-                                MasterRpc.LONG,
+                                MasterRpc.LONG_TIMEOUT,
                                 stub -> stub.volumeDelete(request));
                 run.out().println("deleted volume " + volume.id() + " from " + replica.server());
-            } catch (ServerCallException rejected) {
-                failures.add(String.valueOf(rejected.getMessage()));
+            } catch (ServerCallException e) {
+                failures.add(String.valueOf(e.getMessage()));
             }
         }
     }

@@ -108,9 +108,9 @@ public final class VolumeFsckCommand implements ShellCommand {
             for (ServerAddress other : run.session().filer().others(known)) {
                 try (FilerClient filer = run.session().filer().connect(other);
                         Progress progress = run.progress("scanning metadata on " + other, "chunks")) {
-                    long more = new FilerReferences(filer, references, progress).collect();
+                    long otherFiles = new FilerReferences(filer, references, progress).collect();
                     if (!run.wantsJson())
-                        run.out().println("filer " + other + " (separate metadata store) has " + more + " files");
+                        run.out().println("filer " + other + " (separate metadata store) has " + otherFiles + " files");
                 }
             }
             try (Progress progress = run.progress("comparing", "volumes").withTotal(volumes.size(), 0)) {
@@ -173,22 +173,22 @@ public final class VolumeFsckCommand implements ShellCommand {
         long deleted = 0;
         for (ReplicatedVolume volume : volumes) {
             try {
-                List<Found> found = PresentVolume.with(
+                List<Found> found = VolumeRetry.with(
                                 run, volume, current -> search.find(current, references, storedBefore))
                         .orElse(List.of());
-                for (Found each : found) {
-                    if (each.orphans().isEmpty()) continue;
-                    orphans += each.orphans().size();
-                    if (json) run.json(Row.of(volume, each));
-                    else run.out().println(Row.of(volume, each));
+                for (Found replica : found) {
+                    if (replica.orphans().isEmpty()) continue;
+                    orphans += replica.orphans().size();
+                    if (json) run.json(Row.of(volume, replica));
+                    else run.out().println(Row.of(volume, replica));
                     if (run.flags().isOn("v"))
-                        each.orphans().forEach(key -> run.out().println(volume.id() + "," + key));
+                        replica.orphans().forEach(key -> run.out().println(volume.id() + "," + key));
                 }
                 if (isDeleting && !run.holdsLock()) throw new CommandException(run.lockLost());
                 if (isDeleting)
                     deleted += search.delete(volume.id(), found, !run.flags().isOn("forcePurging"));
-            } catch (StepFailedException failed) {
-                failures.add("volume " + volume.id() + ": " + failed.getMessage());
+            } catch (StepFailedException e) {
+                failures.add("volume " + volume.id() + ": " + e.getMessage());
             }
             progress.add(1, 0);
         }
@@ -210,7 +210,7 @@ public final class VolumeFsckCommand implements ShellCommand {
             count[1]++;
             if (json) run.json(result);
             else run.out().println(result.path() + ": " + result.problem());
-            if (isDeleting && isDeleted(run, json, lost, result.path())) count[2]++;
+            if (isDeleting && tryDelete(run, json, lost, result.path())) count[2]++;
         };
         try (Progress progress = run.progress("checking", "chunks")
                 .withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0)) {
@@ -222,12 +222,12 @@ public final class VolumeFsckCommand implements ShellCommand {
         if (count[1] > count[2]) throw new CommandException((count[1] - count[2]) + " files have missing data");
     }
 
-    private static boolean isDeleted(CommandRun run, boolean json, LostFiles lost, String path) throws IOException {
+    private static boolean tryDelete(CommandRun run, boolean json, LostFiles lost, String path) throws IOException {
         if (!run.holdsLock()) throw new IOException(run.lockLost());
         try {
             return lost.delete(path);
-        } catch (IOException unknown) {
-            if (!json) run.out().println("keeping " + path + ": " + unknown.getMessage());
+        } catch (IOException e) {
+            if (!json) run.out().println("keeping " + path + ": " + e.getMessage());
             return false;
         }
     }

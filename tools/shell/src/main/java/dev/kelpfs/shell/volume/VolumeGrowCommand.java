@@ -61,7 +61,7 @@ public final class VolumeGrowCommand implements ShellCommand {
         ClusterTopology before = ClusterTopology.fetch(masters);
         DiskView disk = before.nodes()
                 .flatMap(node -> node.disks().stream())
-                .filter(each -> each.volumes().stream()
+                .filter(candidate -> candidate.volumes().stream()
                         .anyMatch(volume -> volume.collection().equals(collection)))
                 .findFirst()
                 .orElseThrow(() -> new CommandException(
@@ -82,7 +82,7 @@ public final class VolumeGrowCommand implements ShellCommand {
                 .setRack(run.flags().text("rack"))
                 .setDataNode(run.flags().text("dataNode"))
                 .build();
-        masters.callLeader("creating volumes", MasterRpc.LONG, stub -> stub.volumeGrow(request));
+        masters.callLeader("creating volumes", MasterRpc.LONG_TIMEOUT, stub -> stub.volumeGrow(request));
         Set<Long> created = ids(ClusterTopology.fetch(masters), collection);
         created.removeAll(ids(before, collection));
         run.out()

@@ -18,19 +18,19 @@ public final class VolumeIdFlags {
     public static List<Long> list(String text) throws CommandException {
         TreeSet<Long> ids = new TreeSet<>();
         for (String item : text.split(",")) {
-            if (!item.isBlank()) ids.add(one(item.strip()));
+            if (!item.isBlank()) ids.add(parse(item.strip()));
         }
         if (ids.isEmpty() && !text.isEmpty())
             throw new CommandException("-volumeId contains no volume id, got \"" + text + "\"");
         return List.copyOf(ids);
     }
 
-    public static long one(String text) throws CommandException {
+    public static long parse(String text) throws CommandException {
         try {
             VolumeId.parse(text);
             return checkRange(Long.parseUnsignedLong(text));
-        } catch (IllegalArgumentException invalid) {
-            throw new CommandException("-volumeId: " + invalid.getMessage());
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("-volumeId: " + e.getMessage());
         }
     }
 

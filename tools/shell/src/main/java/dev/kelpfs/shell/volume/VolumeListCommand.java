@@ -69,9 +69,9 @@ public final class VolumeListCommand implements ShellCommand {
         } else {
             run.out().print(TopologyText.of(topology, depth));
         }
-        ClusterTopology whole = ClusterTopology.of(response, VolumeFilter.OFF);
-        UnknownLocations.warnings(whole, filter).forEach(run.err()::println);
-        SharedIds.warnings(whole).forEach(run.err()::println);
+        ClusterTopology unfiltered = ClusterTopology.of(response, VolumeFilter.OFF);
+        UnknownLocations.warnings(unfiltered, filter).forEach(run.err()::println);
+        DuplicateVolumeIds.warnings(unfiltered).forEach(run.err()::println);
     }
 
     private static int depth(long level) throws CommandException {

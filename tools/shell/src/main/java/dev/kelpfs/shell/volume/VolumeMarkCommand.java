@@ -90,8 +90,8 @@ public final class VolumeMarkCommand implements ShellCommand {
                 mark(run.session().volumeServers(), replica, mark);
                 marked++;
                 run.out().println("volume " + replica.volume() + " on " + replica.server() + " is now " + mark.flag);
-            } catch (ServerCallException | CommandException failed) {
-                failures.add(failed.getMessage());
+            } catch (ServerCallException | CommandException e) {
+                failures.add(e.getMessage());
             }
         }
         if (!failures.isEmpty()) {
@@ -116,7 +116,7 @@ public final class VolumeMarkCommand implements ShellCommand {
         if (single == !collection.isEmpty())
             throw new CommandException("specify either -node and -volumeId, or -collection");
         if (single)
-            return List.of(Replicas.on(topology, run.required("node"), VolumeIdFlags.one(run.required("volumeId"))));
+            return List.of(Replicas.on(topology, run.required("node"), VolumeIdFlags.parse(run.required("volumeId"))));
         List<Replica> replicas = Replicas.ofCollection(topology, collection.equals(UNNAMED) ? "" : collection);
         if (replicas.isEmpty()) throw new CommandException("collection " + collection + " has no volumes");
         return replicas;
@@ -126,7 +126,7 @@ public final class VolumeMarkCommand implements ShellCommand {
             throws ServerCallException, CommandException {
         String operation = "marking volume " + replica.volume();
         int id = (int) replica.volume();
-        servers.send(operation, replica.server(), MasterRpc.SHORT, stub -> switch (mark) {
+        servers.send(operation, replica.server(), MasterRpc.SHORT_TIMEOUT, stub -> switch (mark) {
             case WRITABLE ->
                 stub.volumeMarkWritable(
                         VolumeMarkWritableRequest.newBuilder().setVolumeId(id).build());
@@ -140,7 +140,7 @@ public final class VolumeMarkCommand implements ShellCommand {
         boolean readOnly = servers.send(
                         "status request for volume " + replica.volume(),
                         replica.server(),
-                        MasterRpc.SHORT,
+                        MasterRpc.SHORT_TIMEOUT,
                         stub -> stub.volumeStatus(
                                 VolumeStatusRequest.newBuilder().setVolumeId(id).build()))
                 .getIsReadOnly();

@@ -49,7 +49,7 @@ public final class VolumeMergeCommand implements ShellCommand {
         boolean apply = run.flags().isOn("apply");
         if (apply) run.requireLock();
         ClusterView cluster = PlannedSteps.cluster(run);
-        ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
+        ReplicatedVolume volume = ClusterLookup.volume(cluster, run.required("volumeId"));
         if (volume.replicas().size() < 2) throw new CommandException("volume " + volume.id() + " has only one replica");
         if (!volume.conflict().isEmpty()) {
             throw new CommandException("volume " + volume.id() + " has conflicting replicas: " + volume.conflict());
@@ -62,12 +62,12 @@ public final class VolumeMergeCommand implements ShellCommand {
                             volume.servers().stream()
                                     .map(StorageServer::address)
                                     .toList(),
-                            apply ? ReplicaReconciler.Mode.UNITE : ReplicaReconciler.Mode.COMPARE);
+                            apply ? ReplicaReconciler.Mode.UNION : ReplicaReconciler.Mode.COMPARE);
             run.out().println(result.text());
             if (apply && !result.equal())
                 throw new CommandException("the replicas still differ; retry when the volume is not being written to");
-        } catch (StepFailedException failed) {
-            throw new CommandException(String.valueOf(failed.getMessage()));
+        } catch (StepFailedException e) {
+            throw new CommandException(String.valueOf(e.getMessage()));
         }
     }
 }

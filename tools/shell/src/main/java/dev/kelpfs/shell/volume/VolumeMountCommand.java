@@ -46,14 +46,14 @@ public final class VolumeMountCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
-        StorageServer server = ClusterParts.server(PlannedSteps.cluster(run), run.required("node"));
-        long volume = VolumeIdFlags.one(run.required("volumeId"));
+        StorageServer server = ClusterLookup.server(PlannedSteps.cluster(run), run.required("node"));
+        long volume = VolumeIdFlags.parse(run.required("volumeId"));
         run.session()
                 .volumeServers()
                 .send(
                         "mounting volume " + volume,
                         server.address(),
-                        MasterRpc.LONG,
+                        MasterRpc.LONG_TIMEOUT,
                         stub -> stub.volumeMount(VolumeMountRequest.newBuilder()
                                 .setVolumeId((int) volume)
                                 .build()));

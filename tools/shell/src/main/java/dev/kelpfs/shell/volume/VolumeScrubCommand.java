@@ -98,12 +98,12 @@ public final class VolumeScrubCommand implements ShellCommand {
                     if (!json) scrub.print(run.out(), details);
                     progress.add(1, 0);
                 }
-            } catch (InterruptedException stop) {
+            } catch (InterruptedException e) {
                 threads.shutdownNow();
-                throw stop;
-            } catch (ExecutionException bug) {
+                throw e;
+            } catch (ExecutionException e) {
                 threads.shutdownNow();
-                throw new IllegalStateException("scrub failed with an unexpected error", bug.getCause());
+                throw new IllegalStateException("scrub failed with an unexpected error", e.getCause());
             }
         }
         if (json) run.json(scrubs);
@@ -131,8 +131,8 @@ public final class VolumeScrubCommand implements ShellCommand {
                     .volumeServers()
                     .send("scrub", server, TIMEOUT, stub -> stub.scrubVolume(serverRequest.build()));
             return ServerScrub.of(server, response);
-        } catch (ServerCallException failed) {
-            return ServerScrub.failed(server, String.valueOf(failed.getMessage()));
+        } catch (ServerCallException e) {
+            return ServerScrub.failed(server, String.valueOf(e.getMessage()));
         }
     }
 }

@@ -49,17 +49,17 @@ public final class VolumeUnmountCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
         ClusterView cluster = PlannedSteps.cluster(run);
-        StorageServer server = ClusterParts.server(cluster, run.required("node"));
-        ReplicatedVolume volume = ClusterParts.volume(cluster, run.required("volumeId"));
+        StorageServer server = ClusterLookup.server(cluster, run.required("node"));
+        ReplicatedVolume volume = ClusterLookup.volume(cluster, run.required("volumeId"));
         // Check that the replica exists first, because a server reports success even for a volume that it does not
         // have.
-        ClusterParts.replica(cluster, volume, run.required("node"));
+        ClusterLookup.replica(cluster, volume, run.required("node"));
         run.session()
                 .volumeServers()
                 .send(
                         "unmounting volume " + volume.id(),
                         server.address(),
-                        MasterRpc.LONG,
+                        MasterRpc.LONG_TIMEOUT,
                         stub -> stub.volumeUnmount(VolumeUnmountRequest.newBuilder()
                                 .setVolumeId(volume.id().bits())
                                 .build()));

@@ -79,8 +79,8 @@ public final class VolumeVacuumCommand implements ShellCommand {
             }
             try {
                 vacuum(run.session().masters(), request.setVolumeId((int) id).build());
-            } catch (ServerCallException failed) {
-                failures.add("volume " + id + ": " + failed.getMessage());
+            } catch (ServerCallException e) {
+                failures.add("volume " + id + ": " + e.getMessage());
             }
             progress.add(1, 0);
         }
@@ -88,7 +88,7 @@ public final class VolumeVacuumCommand implements ShellCommand {
     }
 
     private static void vacuum(MasterRpc masters, VacuumVolumeRequest request) throws ServerCallException {
-        masters.callLeader("vacuum", MasterRpc.LONG, stub -> stub.vacuumVolume(request));
+        masters.callLeader("vacuum", MasterRpc.LONG_TIMEOUT, stub -> stub.vacuumVolume(request));
     }
 
     private static void requireExisting(ClusterTopology topology, List<Long> ids, String collection)

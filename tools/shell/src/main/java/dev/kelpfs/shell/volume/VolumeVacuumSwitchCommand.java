@@ -56,12 +56,12 @@ public final class VolumeVacuumSwitchCommand implements ShellCommand {
         if (enables) {
             masters.callLeader(
                     "enabling vacuum",
-                    MasterRpc.SHORT,
+                    MasterRpc.SHORT_TIMEOUT,
                     stub -> stub.enableVacuum(EnableVacuumRequest.getDefaultInstance()));
         } else {
             masters.callLeader(
                     "disabling vacuum",
-                    MasterRpc.SHORT,
+                    MasterRpc.SHORT_TIMEOUT,
                     stub -> stub.disableVacuum(DisableVacuumRequest.getDefaultInstance()));
         }
     }

@@ -9,7 +9,7 @@ import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.volume.ClusterParts;
+import dev.kelpfs.shell.volume.ClusterLookup;
 import dev.kelpfs.shell.volume.PlannedSteps;
 import java.util.List;
 
@@ -52,10 +52,10 @@ public final class VolumeServerEvacuateCommand implements ShellCommand {
         String node = run.required("node");
         String target = run.flags().text("target");
         PlannedSteps.Planner planner = cluster -> {
-            StorageServer evacuated = ClusterParts.server(cluster, node);
+            StorageServer evacuated = ClusterLookup.server(cluster, node);
             if (target.isEmpty()) return MovePlanner.evacuate(cluster, evacuated, _ -> true);
-            StorageServer only = ClusterParts.server(cluster, target);
-            return MovePlanner.evacuate(cluster, evacuated, only::equals);
+            StorageServer targetServer = ClusterLookup.server(cluster, target);
+            return MovePlanner.evacuate(cluster, evacuated, targetServer::equals);
         };
         PlannedSteps steps = new PlannedSteps(run, 0, run.wantsJson());
         if (!run.flags().isOn("apply") && !run.flags().isOn("force")) {

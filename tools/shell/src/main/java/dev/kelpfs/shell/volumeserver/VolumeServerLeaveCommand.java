@@ -9,7 +9,7 @@ import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.volume.ClusterParts;
+import dev.kelpfs.shell.volume.ClusterLookup;
 import dev.kelpfs.shell.volume.PlannedSteps;
 import dev.kelpfs.wire.volume.VolumeServerLeaveRequest;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class VolumeServerLeaveCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
         ClusterView cluster = PlannedSteps.cluster(run);
-        StorageServer server = ClusterParts.server(cluster, run.required("node"));
+        StorageServer server = ClusterLookup.server(cluster, run.required("node"));
         long volumes =
                 cluster.volumes().stream().filter(volume -> volume.isOn(server)).count();
         run.out().println(server + " has " + volumes + " volumes");
@@ -62,7 +62,7 @@ public final class VolumeServerLeaveCommand implements ShellCommand {
                 .send(
                         "leave request",
                         server.address(),
-                        MasterRpc.SHORT,
+                        MasterRpc.SHORT_TIMEOUT,
                         stub -> stub.volumeServerLeave(VolumeServerLeaveRequest.getDefaultInstance()));
         run.out().println(server + " has left the cluster; stop it once its clients have drained");
     }

@@ -10,7 +10,7 @@ import dev.kelpfs.shell.client.VolumeServerRpc;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.volume.ClusterParts;
+import dev.kelpfs.shell.volume.ClusterLookup;
 import dev.kelpfs.shell.volume.PlannedSteps;
 import dev.kelpfs.wire.volume.GetStateRequest;
 import dev.kelpfs.wire.volume.SetStateRequest;
@@ -56,7 +56,7 @@ public final class VolumeServerStateCommand implements ShellCommand {
         ClusterView cluster = PlannedSteps.cluster(run);
         List<StorageServer> servers = new ArrayList<>();
         for (String node : run.flags().text("nodes").split(",")) {
-            if (!node.isBlank()) servers.add(ClusterParts.server(cluster, node.strip()));
+            if (!node.isBlank()) servers.add(ClusterLookup.server(cluster, node.strip()));
         }
         if (run.flags().text("nodes").isEmpty()) servers.addAll(cluster.servers());
         VolumeServerRpc calls = run.session().volumeServers();
@@ -64,14 +64,18 @@ public final class VolumeServerStateCommand implements ShellCommand {
             VolumeServerState state = calls.send(
                             "state request",
                             server.address(),
-                            MasterRpc.SHORT,
+                            MasterRpc.SHORT_TIMEOUT,
                             stub -> stub.getState(GetStateRequest.getDefaultInstance()))
                     .getState();
             if (on || off) {
                 SetStateRequest change = SetStateRequest.newBuilder()
                         .setState(state.toBuilder().setMaintenance(on))
                         .build();
-                state = calls.send("state change", server.address(), MasterRpc.SHORT, stub -> stub.setState(change))
+                state = calls.send(
+                                "state change",
+                                server.address(),
+                                MasterRpc.SHORT_TIMEOUT,
+                                stub -> stub.setState(change))
                         .getState();
             }
             run.out().println(server + " -> Maintenance mode: " + (state.getMaintenance() ? "yes" : "no"));

@@ -61,7 +61,7 @@ class ProgressTest {
         try (Progress progress = screen().start("copying 7", "", asJson).withTotal(0, 4L << 20)) {
             for (int i = 1; i <= steps; i++) {
                 clock.advance(step);
-                progress.reached((long) i << 20);
+                progress.setBytesDone((long) i << 20);
             }
         }
     }

@@ -188,8 +188,9 @@ final class ChangeRecord {
                         case CLEAR -> new RowChange.Clear(text(in));
                         case PUT_VALUE -> new RowChange.PutValue(bytes(in), bytes(in));
                         default ->
-                            throw new IOException(
-                                    "the write-ahead record contains a step of kind " + kind + ", which this release does not support;" + " run the filer release that wrote the record to replay it");
+                            throw new IOException("the write-ahead record contains a step of kind " + kind
+                                    + ", which this release does not support;"
+                                    + " run the filer release that wrote the record to replay it");
                     });
         }
         return changes;

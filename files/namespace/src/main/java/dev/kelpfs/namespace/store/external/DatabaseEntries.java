@@ -60,17 +60,17 @@ final class DatabaseEntries implements EntryReader {
     }
 
     @Override
-    public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
-        boolean startsAtPrefix = NameOrder.BY_BYTES.compare(names.prefix(), names.from()) > 0;
-        String from = startsAtPrefix ? names.prefix() : names.from();
-        boolean inclusive = startsAtPrefix || names.inclusive();
-        int limit = names.expected() == 0 ? FIRST_PAGE : Math.min(names.expected(), MAX_FIRST_PAGE);
-        int wanted = names.expected();
+    public void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException {
+        boolean startsAtPrefix = NameOrder.BY_BYTES.compare(range.prefix(), range.from()) > 0;
+        String from = startsAtPrefix ? range.prefix() : range.from();
+        boolean inclusive = startsAtPrefix || range.inclusive();
+        int limit = range.expected() == 0 ? FIRST_PAGE : Math.min(range.expected(), MAX_FIRST_PAGE);
+        int remaining = range.expected();
         while (true) {
             List<Row> page = database.list(directory.toString(), from, inclusive, limit);
             long bytes = 0;
             for (Row row : page) {
-                if (!row.name().startsWith(names.prefix()) || !visitor.test(RowValue.decode(row.name(), row.value())))
+                if (!row.name().startsWith(range.prefix()) || !visitor.test(RowValue.decode(row.name(), row.value())))
                     return;
                 bytes += row.value().length;
             }
@@ -78,8 +78,8 @@ final class DatabaseEntries implements EntryReader {
             from = page.getLast().name();
             inclusive = false;
             long fitting = PAGE_BYTES * page.size() / Math.max(1, bytes);
-            wanted -= page.size();
-            limit = Math.clamp(fitting, 1, Math.min(MAX_PAGE, wanted > 0 ? wanted : limit * GROWTH_FACTOR));
+            remaining -= page.size();
+            limit = Math.clamp(fitting, 1, Math.min(MAX_PAGE, remaining > 0 ? remaining : limit * GROWTH_FACTOR));
         }
     }
 

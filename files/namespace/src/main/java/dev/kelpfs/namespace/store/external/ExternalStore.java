@@ -97,45 +97,45 @@ public final class ExternalStore implements EntryStore {
      *
      * @throws IOException if the database is unusable or in use by another filer; the message identifies it
      */
-    public static ExternalStore open(DatabaseChoice choice, InstantSource clock, Ticker ticker, RandomGenerator random)
+    public static ExternalStore open(DatabaseConfig config, InstantSource clock, Ticker ticker, RandomGenerator random)
             throws IOException {
-        return open(choice, clock, new StoreOwner(ticker, random));
+        return open(config, clock, new StoreOwner(ticker, random));
     }
 
     /** Connects to a database on behalf of a filer that advertises its address to other filers. */
-    public static ExternalStore open(DatabaseChoice choice, InstantSource clock, StoreOwner owner) throws IOException {
-        PathDatabases database = connect(choice, owner);
+    public static ExternalStore open(DatabaseConfig config, InstantSource clock, StoreOwner owner) throws IOException {
+        PathDatabases database = connect(config, owner);
         try {
             ExternalStore store = new ExternalStore(database, clock, owner.ticker());
             LOG.info("metadata is stored in {}", database);
             return store;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             database.close();
-            throw failed;
+            throw e;
         }
     }
 
-    private static PathDatabases connect(DatabaseChoice choice, StoreOwner owner) throws IOException {
-        FilerStore main = acquire(choice, owner);
+    private static PathDatabases connect(DatabaseConfig config, StoreOwner owner) throws IOException {
+        FilerStore main = acquire(config, owner);
         Map<String, FilerStore> others = new LinkedHashMap<>();
         try {
-            for (Map.Entry<EntryPath, DatabaseChoice> other : choice.others().entrySet()) {
+            for (Map.Entry<EntryPath, DatabaseConfig> other : config.others().entrySet()) {
                 others.put(other.getKey().toString(), acquire(other.getValue(), owner));
             }
             return new PathDatabases(main, others);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             new PathDatabases(main, others).close();
-            throw failed;
+            throw e;
         }
     }
 
-    private static FilerStore acquire(DatabaseChoice choice, StoreOwner owner) throws IOException {
-        FilerStore connected = choice.open();
+    private static FilerStore acquire(DatabaseConfig config, StoreOwner owner) throws IOException {
+        FilerStore connected = config.open();
         try {
             return OwnedDatabase.acquire(connected, owner);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             connected.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -150,8 +150,8 @@ public final class ExternalStore implements EntryStore {
     }
 
     @Override
-    public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
-        entries.list(directory, names, visitor);
+    public void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException {
+        entries.list(directory, range, visitor);
     }
 
     @Override
@@ -175,11 +175,11 @@ public final class ExternalStore implements EntryStore {
         RowChanges rows = new RowChanges();
         PendingEntries pending = new PendingEntries(entries);
         journals.begin(rows);
-        List<Runnable> afterwards = new ArrayList<>();
-        for (StoreChange change : changes) add(change, rows, pending, afterwards);
+        List<Runnable> onRecorded = new ArrayList<>();
+        for (StoreChange change : changes) add(change, rows, pending, onRecorded);
         List<RowChange> writes = new ArrayList<>(rows.list());
         if (writes.isEmpty()) return;
-        if (database.canApplyAtomically(writes) && afterwards.isEmpty()) {
+        if (database.canApplyAtomically(writes) && onRecorded.isEmpty()) {
             record.removal().ifPresent(writes::add);
             database.write(writes);
             record.removed();
@@ -192,7 +192,7 @@ public final class ExternalStore implements EntryStore {
         // those databases being up.
         writes.removeIf(database::isPathSpecific);
         record(writes);
-        afterwards.forEach(Runnable::run);
+        onRecorded.forEach(Runnable::run);
         begin(writes, pending, false);
         complete();
     }
@@ -211,8 +211,8 @@ public final class ExternalStore implements EntryStore {
         } catch (IOException rejected) {
             try {
                 complete();
-            } catch (IOException unavailable) {
-                rejected.addSuppressed(unavailable);
+            } catch (IOException e) {
+                rejected.addSuppressed(e);
             }
             throw rejected;
         }
@@ -253,7 +253,7 @@ public final class ExternalStore implements EntryStore {
      *
      * @param onRecorded receives actions to run as soon as the change is recorded
      */
-    private void add(StoreChange change, RowChanges rows, PendingEntries pending, List<Runnable> afterwards)
+    private void add(StoreChange change, RowChanges rows, PendingEntries pending, List<Runnable> onRecorded)
             throws IOException {
         switch (change) {
             case StoreChange.Put(EntryPath path, Entry entry) -> {
@@ -267,7 +267,7 @@ public final class ExternalStore implements EntryStore {
             case StoreChange.Move(EntryPath from, EntryPath to) -> {
                 stored.awaitAll(from);
                 stored.awaitAll(to);
-                move(from, to, rows, pending).ifPresent(afterwards::add);
+                move(from, to, rows, pending).ifPresent(onRecorded::add);
             }
             case StoreChange.PutValue(ByteString key, ByteString value) -> {
                 rows.putValue(key, value);

@@ -99,7 +99,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
                 run(row, from, to);
                 moves.removeIf(move -> move.row.equals(row));
                 done.countDown();
-            } catch (InterruptedException closing) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
         });
@@ -124,13 +124,9 @@ final class LargeMoves implements EntryReader, AutoCloseable {
                 mover.move(from, to);
                 database.write(List.of(new RowChange.Delete(DIRECTORY, row)));
                 return;
-            } catch (IOException failed) {
+            } catch (IOException e) {
                 if (Thread.currentThread().isInterrupted()) throw new InterruptedException();
-                LOG.warn(
-                        "failed to move the contents of {} (renamed to {}); retrying: {}",
-                        from,
-                        to,
-                        failed.getMessage());
+                LOG.warn("failed to move the contents of {} (renamed to {}); retrying: {}", from, to, e.getMessage());
                 ticker.sleep(RETRY_INTERVAL);
             }
         }
@@ -151,7 +147,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
             if (!affected.test(move)) continue;
             try {
                 if (move.done.await(MAX_WAIT_SECONDS, TimeUnit.SECONDS)) continue;
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
             throw new IOException(
@@ -178,14 +174,14 @@ final class LargeMoves implements EntryReader, AutoCloseable {
     }
 
     @Override
-    public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
+    public void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException {
         for (Move move : moves) {
             if (directory.equals(move.from) || directory.isBelow(move.from)) return;
             if (!directory.equals(move.to) && !directory.isBelow(move.to)) continue;
-            new MovingDirectoryListing(stored, directory.moved(move.to, move.from), directory).list(names, visitor);
+            new MovingDirectoryListing(stored, directory.moved(move.to, move.from), directory).list(range, visitor);
             return;
         }
-        stored.list(directory, names, visitor);
+        stored.list(directory, range, visitor);
     }
 
     @Override
@@ -201,7 +197,7 @@ final class LargeMoves implements EntryReader, AutoCloseable {
         for (Move move : moves) {
             try {
                 move.thread.join();
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 return;
             }

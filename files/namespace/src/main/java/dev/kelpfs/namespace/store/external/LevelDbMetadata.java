@@ -63,8 +63,8 @@ public final class LevelDbMetadata implements AutoCloseable {
                     if (!entry.getHardLinkId().isEmpty())
                         addValue(entry.getHardLinkId().toByteArray(), changes);
                     if (changes.size() >= BATCH_SIZE) write(changes, store);
-                } catch (IOException failed) {
-                    failure[0] = failed;
+                } catch (IOException e) {
+                    failure[0] = e;
                 }
                 return failure[0] == null;
             });

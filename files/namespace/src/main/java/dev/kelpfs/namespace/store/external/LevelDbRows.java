@@ -74,15 +74,15 @@ final class LevelDbRows implements FilerStore {
         LevelDbRows rows;
         try {
             rows = new LevelDbRows(directory, work);
-        } catch (RocksDBException failed) {
-            throw new IOException("cannot write to " + work + ": " + failed.getMessage(), failed);
+        } catch (RocksDBException e) {
+            throw new IOException("cannot write to " + work + ": " + e.getMessage(), e);
         }
         try {
             for (String part : parts) rows.copy(part, disk, progress);
             return rows;
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException e) {
             rows.close();
-            throw failed;
+            throw e;
         }
     }
 
@@ -122,14 +122,14 @@ final class LevelDbRows implements FilerStore {
                         rows.write(fast, batch);
                         batch.clear();
                         progress.run();
-                    } catch (RocksDBException failed) {
-                        throw failure(failed);
+                    } catch (RocksDBException e) {
+                        throw failure(e);
                     }
                 }
             });
             rows.write(fast, batch);
-        } catch (RocksDBException failed) {
-            throw failure(failed);
+        } catch (RocksDBException e) {
+            throw failure(e);
         }
     }
 
@@ -166,8 +166,8 @@ final class LevelDbRows implements FilerStore {
     private static byte[] hash(String path) {
         try {
             return MessageDigest.getInstance("MD5").digest(path.getBytes(UTF_8));
-        } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("MD5 is not available", missing);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("MD5 is not available", e);
         }
     }
 
@@ -184,8 +184,8 @@ final class LevelDbRows implements FilerStore {
     private Optional<byte[]> get(byte[] key) throws IOException {
         try {
             return Optional.ofNullable(rows.get(key));
-        } catch (RocksDBException failed) {
-            throw failure(failed);
+        } catch (RocksDBException e) {
+            throw failure(e);
         }
     }
 
@@ -204,8 +204,8 @@ final class LevelDbRows implements FilerStore {
             }
             found.status();
             return page;
-        } catch (RocksDBException failed) {
-            throw failure(failed);
+        } catch (RocksDBException e) {
+            throw failure(e);
         }
     }
 
@@ -213,8 +213,8 @@ final class LevelDbRows implements FilerStore {
     void markRead(String directory) throws IOException {
         try (WriteOptions fast = new WriteOptions().setDisableWAL(true)) {
             rows.put(fast, numbered(READ, prefix(directory)), new byte[0]);
-        } catch (RocksDBException failed) {
-            throw failure(failed);
+        } catch (RocksDBException e) {
+            throw failure(e);
         }
     }
 
@@ -237,8 +237,8 @@ final class LevelDbRows implements FilerStore {
             }
             found.status();
             return count;
-        } catch (RocksDBException failed) {
-            throw failure(failed);
+        } catch (RocksDBException e) {
+            throw failure(e);
         }
     }
 
@@ -251,7 +251,7 @@ final class LevelDbRows implements FilerStore {
             Entry entry = RowValue.decode("", value);
             return entry.getAttributes().getFileMode() != 0
                     && !Arrays.equals(entry.getHardLinkId().toByteArray(), key);
-        } catch (IOException otherValue) {
+        } catch (IOException e) {
             return false;
         }
     }

@@ -15,22 +15,22 @@ final class MovingDirectoryListing {
     private static final int PAGE_SIZE = 500;
 
     private final DatabaseEntries stored;
-    private final EntryPath old;
-    private final EntryPath now;
+    private final EntryPath oldPath;
+    private final EntryPath newPath;
 
-    MovingDirectoryListing(DatabaseEntries stored, EntryPath old, EntryPath now) {
+    MovingDirectoryListing(DatabaseEntries stored, EntryPath oldPath, EntryPath newPath) {
         this.stored = stored;
-        this.old = old;
-        this.now = now;
+        this.oldPath = oldPath;
+        this.newPath = newPath;
     }
 
-    void list(NameRange names, Predicate<Entry> visitor) throws IOException {
-        NameRange rest = names;
+    void list(NameRange range, Predicate<Entry> visitor) throws IOException {
+        NameRange rest = range;
         while (true) {
             // Read the old path first: an entry that was moved before that read is then guaranteed to be at the new
             // path.
-            List<Entry> atOldPath = page(old, rest);
-            List<Entry> atNewPath = page(now, rest);
+            List<Entry> atOldPath = page(oldPath, rest);
+            List<Entry> atNewPath = page(newPath, rest);
             TreeMap<String, Entry> both = new TreeMap<>(NameOrder.BY_BYTES);
             atOldPath.forEach(entry -> both.put(entry.getName(), entry));
             atNewPath.forEach(entry -> both.putIfAbsent(entry.getName(), entry));
@@ -43,13 +43,13 @@ final class MovingDirectoryListing {
                 if (!visitor.test(entry)) return;
             }
             if (atOldPath.size() < PAGE_SIZE && atNewPath.size() < PAGE_SIZE) return;
-            rest = names.continuedAfter(both.lastKey());
+            rest = range.continuedAfter(both.lastKey());
         }
     }
 
-    private List<Entry> page(EntryPath directory, NameRange names) throws IOException {
+    private List<Entry> page(EntryPath directory, NameRange range) throws IOException {
         List<Entry> page = new ArrayList<>();
-        stored.list(directory, names, entry -> {
+        stored.list(directory, range, entry -> {
             page.add(entry);
             return page.size() < PAGE_SIZE;
         });

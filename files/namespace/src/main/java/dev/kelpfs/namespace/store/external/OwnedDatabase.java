@@ -93,7 +93,7 @@ final class OwnedDatabase implements FilerStore {
         String[] parts = new String(owner, US_ASCII).split(" ");
         try {
             return parts.length < 3 ? Optional.empty() : Optional.of(ServerAddress.parse(parts[2]));
-        } catch (IllegalArgumentException malformed) {
+        } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
@@ -101,25 +101,26 @@ final class OwnedDatabase implements FilerStore {
     private static void pause(Ticker ticker) throws IOException {
         try {
             ticker.sleep(HEARTBEAT_INTERVAL);
-        } catch (InterruptedException interrupted) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", interrupted);
+            throw new IOException("interrupted", e);
         }
     }
 
     private void checkUnlessFenced() {
         try {
             if (!isFenced) check();
-        } catch (IOException unavailable) {
+        } catch (IOException e) {
             // Clients get the database error on their own requests, so log only at debug level.
-            LOG.debug("failed to write the ownership heartbeat", unavailable);
+            LOG.debug("failed to write the ownership heartbeat", e);
         }
     }
 
     private void check() throws IOException {
         if (isTaken()) {
             isFenced = true;
-            self.lost().accept("fenced: another filer now owns the metadata store " + database + "; rejecting writes");
+            self.onFenced()
+                    .accept("fenced: another filer now owns the metadata store " + database + "; rejecting writes");
         } else {
             heartbeat();
         }

@@ -35,23 +35,23 @@ final class PathDatabases implements FilerStore {
      *
      * @param location the database's root directory; empty for the main database
      */
-    private record Place(FilerStore database, String location, String directory) {}
+    private record Route(FilerStore database, String location, String directory) {}
 
-    private Place place(String directory) {
+    private Route route(String directory) {
         for (Map.Entry<String, FilerStore> other : others.entrySet()) {
             String location = other.getKey();
-            if (directory.equals(location)) return new Place(other.getValue(), location, "/");
+            if (directory.equals(location)) return new Route(other.getValue(), location, "/");
             if (directory.startsWith(location + "/")) {
-                return new Place(other.getValue(), location, directory.substring(location.length()));
+                return new Route(other.getValue(), location, directory.substring(location.length()));
             }
         }
-        return new Place(main, "", directory);
+        return new Route(main, "", directory);
     }
 
     @Override
     public Optional<byte[]> find(String directory, String name) throws IOException {
-        Place place = place(directory);
-        return place.database.find(place.directory, name);
+        Route route = route(directory);
+        return route.database.find(route.directory, name);
     }
 
     @Override
@@ -61,14 +61,14 @@ final class PathDatabases implements FilerStore {
 
     @Override
     public List<Row> list(String directory, String from, boolean inclusive, int limit) throws IOException {
-        Place place = place(directory);
-        return place.database.list(place.directory, from, inclusive, limit);
+        Route route = route(directory);
+        return route.database.list(route.directory, from, inclusive, limit);
     }
 
     @Override
     public void requireListableTree(String directory) throws IOException {
-        Place place = place(directory);
-        place.database.requireListableTree(place.directory);
+        Route route = route(directory);
+        route.database.requireListableTree(route.directory);
         for (Map.Entry<String, FilerStore> other : others.entrySet()) {
             if (other.getKey().startsWith(directory + "/")) other.getValue().requireListableTree("/");
         }
@@ -92,25 +92,25 @@ final class PathDatabases implements FilerStore {
     }
 
     private void add(RowChange change, Map<FilerStore, List<RowChange>> byDatabase) {
-        Place place = place(change);
+        Route route = route(change);
         byDatabase
-                .computeIfAbsent(place.database, first -> new ArrayList<>())
+                .computeIfAbsent(route.database, first -> new ArrayList<>())
                 .add(
                         switch (change) {
                             case RowChange.Put put ->
-                                new RowChange.Put(place.directory, put.name(), put.value(), put.secondsToLive());
-                            case RowChange.Delete delete -> new RowChange.Delete(place.directory, delete.name());
-                            case RowChange.Clear _ -> new RowChange.Clear(place.directory);
+                                new RowChange.Put(route.directory, put.name(), put.value(), put.secondsToLive());
+                            case RowChange.Delete delete -> new RowChange.Delete(route.directory, delete.name());
+                            case RowChange.Clear _ -> new RowChange.Clear(route.directory);
                             case RowChange.PutValue value -> value;
                         });
     }
 
-    private Place place(RowChange change) {
+    private Route route(RowChange change) {
         return switch (change) {
-            case RowChange.Put put -> place(put.directory());
-            case RowChange.Delete delete -> place(delete.directory());
-            case RowChange.Clear clear -> place(clear.directory());
-            case RowChange.PutValue _ -> new Place(main, "", "");
+            case RowChange.Put put -> route(put.directory());
+            case RowChange.Delete delete -> route(delete.directory());
+            case RowChange.Clear clear -> route(clear.directory());
+            case RowChange.PutValue _ -> new Route(main, "", "");
         };
     }
 
@@ -120,7 +120,7 @@ final class PathDatabases implements FilerStore {
      */
     boolean canApplyAtomically(List<RowChange> changes) {
         return changes.size() < main.maxAtomicChanges()
-                && (others.isEmpty() || changes.stream().allMatch(change -> place(change).database == main))
+                && (others.isEmpty() || changes.stream().allMatch(change -> route(change).database == main))
                 && (main.maxAtomicBytes() == Long.MAX_VALUE
                         || changes.stream().mapToLong(PathDatabases::bytes).sum() <= main.maxAtomicBytes());
     }
@@ -131,14 +131,14 @@ final class PathDatabases implements FilerStore {
     Map<String, List<RowChange>> byLocation(List<RowChange> changes) {
         Map<String, List<RowChange>> parts = new TreeMap<>();
         for (RowChange change : changes)
-            parts.computeIfAbsent(place(change).location, first -> new ArrayList<>())
+            parts.computeIfAbsent(route(change).location, first -> new ArrayList<>())
                     .add(change);
         return parts;
     }
 
     /** Returns whether a change goes to a path-specific database. */
     boolean isPathSpecific(RowChange change) {
-        return !others.isEmpty() && place(change).database != main;
+        return !others.isEmpty() && route(change).database != main;
     }
 
     /** Returns the directories that have a dedicated database. */
@@ -182,8 +182,8 @@ final class PathDatabases implements FilerStore {
             for (FilerStore other : others.values()) {
                 try {
                     other.close();
-                } catch (IOException failed) {
-                    failure.addSuppressed(failed);
+                } catch (IOException e) {
+                    failure.addSuppressed(e);
                 }
             }
             if (failure.getSuppressed().length > 0) throw failure;

@@ -151,12 +151,12 @@ final class PendingRollbacks {
         long begin = ticker.nanos();
         try {
             return call.run();
-        } catch (IOException failed) {
+        } catch (IOException e) {
             if (ticker.since(begin).compareTo(SLOW_FAILURE_THRESHOLD) >= 0) {
                 for (String location : locations)
-                    if (!location.isEmpty()) failures.put(location, new Failure(ticker.nanos(), failed));
+                    if (!location.isEmpty()) failures.put(location, new Failure(ticker.nanos(), e));
             }
-            throw failed;
+            throw e;
         }
     }
 

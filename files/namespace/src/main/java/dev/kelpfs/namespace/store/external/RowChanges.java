@@ -14,19 +14,19 @@ final class RowChanges {
     private final Map<Object, RowChange> changes = new LinkedHashMap<>();
 
     /** Identifies a row, or all rows of a directory if the name is empty. */
-    private record Place(String directory, String name) {}
+    private record RowKey(String directory, String name) {}
 
     void put(String directory, String name, byte[] value, int secondsToLive) {
-        changes.put(new Place(directory, name), new RowChange.Put(directory, name, value, secondsToLive));
+        changes.put(new RowKey(directory, name), new RowChange.Put(directory, name, value, secondsToLive));
     }
 
     void delete(String directory, String name) {
-        changes.put(new Place(directory, name), new RowChange.Delete(directory, name));
+        changes.put(new RowKey(directory, name), new RowChange.Delete(directory, name));
     }
 
     /** Removes all rows of a directory. No other change may touch that directory. */
     void clear(String directory) {
-        changes.put(new Place(directory, ""), new RowChange.Clear(directory));
+        changes.put(new RowKey(directory, ""), new RowChange.Clear(directory));
     }
 
     void putValue(ByteString key, ByteString value) {

@@ -15,9 +15,9 @@ import java.util.random.RandomGenerator;
  *     must stop
  */
 public record StoreOwner(
-        Optional<ServerAddress> address, Ticker ticker, RandomGenerator random, Consumer<String> lost) {
+        Optional<ServerAddress> address, Ticker ticker, RandomGenerator random, Consumer<String> onFenced) {
     /** Creates an owner that serves no clients. */
     public StoreOwner(Ticker ticker, RandomGenerator random) {
-        this(Optional.empty(), ticker, random, lost -> {});
+        this(Optional.empty(), ticker, random, onFenced -> {});
     }
 }

@@ -55,8 +55,8 @@ final class LogRecords {
                 CheckedBytes.fill(block.clear(), file, at);
                 records.addAll(block.flip());
             }
-        } catch (IOException corrupt) {
-            throw new IOException("cannot read " + path + ": " + corrupt.getMessage(), corrupt);
+        } catch (IOException e) {
+            throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
         }
     }
 

@@ -59,8 +59,8 @@ final class TableFile implements AutoCloseable {
     static void read(Path path, Disk disk, Rows rows) throws IOException {
         try (TableFile table = new TableFile(disk.open(path, Disk.Open.READ))) {
             table.readAll(rows);
-        } catch (IOException corrupt) {
-            throw new IOException("cannot read " + path + ": " + corrupt.getMessage(), corrupt);
+        } catch (IOException e) {
+            throw new IOException("cannot read " + path + ": " + e.getMessage(), e);
         }
     }
 
@@ -109,8 +109,8 @@ final class TableFile implements AutoCloseable {
         try {
             new Snappy().decode(Unpooled.wrappedBuffer(content), plain);
             return Arrays.copyOf(plain.array(), plain.readableBytes());
-        } catch (DecompressionException corrupt) {
-            throw new IOException("cannot decompress a block: " + corrupt.getMessage(), corrupt);
+        } catch (DecompressionException e) {
+            throw new IOException("cannot decompress a block: " + e.getMessage(), e);
         }
     }
 

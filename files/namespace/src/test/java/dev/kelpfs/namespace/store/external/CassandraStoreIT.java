@@ -56,7 +56,7 @@ class CassandraStoreIT extends DatabaseStoreContract {
     }
 
     @Override
-    DatabaseChoice emptyDatabase() {
+    DatabaseConfig emptyDatabase() {
         String keyspace = "place" + ++keyspaces;
         try (CqlSession session = session()) {
             session.execute("CREATE KEYSPACE " + keyspace
@@ -65,7 +65,7 @@ class CassandraStoreIT extends DatabaseStoreContract {
         return choice(keyspace);
     }
 
-    private static DatabaseChoice choice(String keyspace) {
+    private static DatabaseConfig choice(String keyspace) {
         return Databases.choice("cassandra2", Map.of("hosts", server.address(), "keyspace", keyspace));
     }
 
@@ -85,7 +85,7 @@ class CassandraStoreIT extends DatabaseStoreContract {
     /** Tests the older layout, which has no directory hashes. */
     @Nested
     class ByDirectory extends FilerStoreContract {
-        private DatabaseChoice place;
+        private DatabaseConfig place;
 
         @Override
         protected FilerStore open() throws Exception {
@@ -141,7 +141,7 @@ class CassandraStoreIT extends DatabaseStoreContract {
     @Test
     void usesPartitionPerNameInSuperLargeDirectories() throws IOException {
         emptyDatabase();
-        DatabaseChoice place = Databases.choice(
+        DatabaseConfig place = Databases.choice(
                 "cassandra2",
                 Map.of("hosts", server.address(), "keyspace", "place" + keyspaces, "superLargeDirectories", "/a"));
         try (ExternalStore large = Databases.open(place);

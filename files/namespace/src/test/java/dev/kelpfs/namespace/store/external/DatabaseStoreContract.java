@@ -29,13 +29,13 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 /** Contract tests for every external database, run against a real server. */
 @Timeout(300)
 abstract class DatabaseStoreContract extends EntryStoreContract {
-    private DatabaseChoice choice;
+    private DatabaseConfig choice;
     private ExternalStore store;
 
     abstract DatabaseServer server();
 
     /** Returns settings for a fresh, empty database or key prefix. */
-    abstract DatabaseChoice emptyDatabase() throws Exception;
+    abstract DatabaseConfig emptyDatabase() throws Exception;
 
     /** Returns whether the database removes expired entries itself. If not, the filer does. */
     boolean removesExpiredEntries() {
@@ -56,7 +56,7 @@ abstract class DatabaseStoreContract extends EntryStoreContract {
     /** Runs the row-level contract against the database itself. */
     @Nested
     class Rows extends FilerStoreContract {
-        private DatabaseChoice database;
+        private DatabaseConfig database;
 
         @Override
         protected FilerStore open() throws Exception {

@@ -16,15 +16,15 @@ final class Databases {
      *
      * @param settings the keys from that type's section of {@code filer.toml}
      */
-    static DatabaseChoice choice(String type, Map<String, String> settings) {
+    static DatabaseConfig choice(String type, Map<String, String> settings) {
         return choice(StoreSettings.of(type, settings));
     }
 
-    static DatabaseChoice choice(StoreSettings settings) {
-        return new DatabaseChoice(settings, Databases.class.getClassLoader());
+    static DatabaseConfig choice(StoreSettings settings) {
+        return new DatabaseConfig(settings, Databases.class.getClassLoader());
     }
 
-    static ExternalStore open(DatabaseChoice choice) throws IOException {
+    static ExternalStore open(DatabaseConfig choice) throws IOException {
         return ExternalStore.open(choice, InstantSource.system(), Ticker.system(), new SecureRandom());
     }
 }

@@ -42,12 +42,12 @@ class EtcdStoreIT extends DatabaseStoreContract {
     }
 
     @Override
-    DatabaseChoice emptyDatabase() {
+    DatabaseConfig emptyDatabase() {
         prefix = "p" + ++prefixes + ".";
         return choice(prefix);
     }
 
-    private static DatabaseChoice choice(String prefix) {
+    private static DatabaseConfig choice(String prefix) {
         return Databases.choice("etcd", Map.of("servers", server.address(), "key_prefix", prefix));
     }
 

@@ -54,8 +54,8 @@ class GroupedReadsTest {
     private static String read(GroupedReads<String> reads, String key) {
         try {
             return reads.read(key).map(value -> new String(value, UTF_8)).orElse("");
-        } catch (IOException failed) {
-            return failed.getMessage();
+        } catch (IOException e) {
+            return e.getMessage();
         }
     }
 

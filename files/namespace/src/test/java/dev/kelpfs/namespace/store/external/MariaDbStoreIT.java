@@ -60,7 +60,7 @@ class MariaDbStoreIT extends SqlStoreContract {
                 .hasMessageContaining("certificate");
     }
 
-    private static DatabaseChoice encrypted(StoreSettings settings, Path authority) {
+    private static DatabaseConfig encrypted(StoreSettings settings, Path authority) {
         return Databases.choice(
                 "mysql2",
                 Map.of(

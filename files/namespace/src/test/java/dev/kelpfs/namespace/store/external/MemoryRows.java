@@ -173,7 +173,7 @@ public final class MemoryRows {
         private void letOthersWrite() throws IOException {
             try {
                 MemoryRows.this.wait(100);
-            } catch (InterruptedException interrupted) {
+            } catch (InterruptedException e) {
                 throw new InterruptedIOException();
             }
         }

@@ -141,8 +141,8 @@ class MemoryRowsTest extends EntryStoreContract {
             try {
                 before.apply(List.of(new StoreChange.Put(path("/a/f"), large), new StoreChange.Delete(path("/a/g"))));
                 isApplied = true;
-            } catch (IOException died) {
-                assertThat(died).hasMessageContaining("unavailable");
+            } catch (IOException e) {
+                assertThat(e).hasMessageContaining("unavailable");
             }
             EntryStore after = database.open();
             boolean isVisible = after.find(path("/a/f")).equals(Optional.of(large));

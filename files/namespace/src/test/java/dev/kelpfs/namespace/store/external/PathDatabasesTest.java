@@ -87,8 +87,8 @@ class PathDatabasesTest extends EntryStoreContract {
         try {
             store.apply(List.of(new StoreChange.Move(path("/a/d"), path("/d/e"))));
             return true;
-        } catch (IOException outage) {
-            assertThat(outage).hasMessageContaining("unavailable");
+        } catch (IOException e) {
+            assertThat(e).hasMessageContaining("unavailable");
             return false;
         }
     }

@@ -49,7 +49,7 @@ class RedisStoreIT extends DatabaseStoreContract {
     }
 
     @Override
-    DatabaseChoice emptyDatabase() {
+    DatabaseConfig emptyDatabase() {
         prefix = "p" + ++prefixes + ":";
         return Databases.choice("redis2", Map.of("address", server.address(), "keyPrefix", prefix));
     }
@@ -83,7 +83,7 @@ class RedisStoreIT extends DatabaseStoreContract {
     /** A sorted set of all names would not fit in one server's memory. */
     @Test
     void storesSuperLargeDirectoriesWithoutListing() throws IOException {
-        DatabaseChoice place = Databases.choice(
+        DatabaseConfig place = Databases.choice(
                 "redis2",
                 Map.of(
                         "address",
@@ -159,7 +159,7 @@ class RedisStoreIT extends DatabaseStoreContract {
             assertThat(names("/a", NameRange.ALL)).isEmpty();
             assertThat(store().lastNumber(Journal.EVENTS)).isEqualTo(5);
             // A filer can start too, unless the eviction policy could drop files.
-            DatabaseChoice place =
+            DatabaseConfig place =
                     Databases.choice("redis2", Map.of("address", server.address(), "keyPrefix", "full" + prefix));
             Databases.open(place).close();
             redis.configSet("maxmemory-policy", "allkeys-lru");

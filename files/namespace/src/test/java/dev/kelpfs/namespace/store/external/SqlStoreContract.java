@@ -31,7 +31,7 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
     }
 
     @Override
-    DatabaseChoice emptyDatabase() throws SQLException {
+    DatabaseConfig emptyDatabase() throws SQLException {
         return Databases.choice(sql().emptyDatabase());
     }
 
@@ -43,7 +43,7 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
     /** Tests the older layout, which has a single table. */
     @Nested
     class OneTable extends FilerStoreContract {
-        private DatabaseChoice database;
+        private DatabaseConfig database;
 
         @Override
         protected FilerStore open() throws Exception {
@@ -51,7 +51,7 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
             return database.open();
         }
 
-        private static DatabaseChoice older(StoreSettings settings) {
+        private static DatabaseConfig older(StoreSettings settings) {
             Map<String, String> same = new HashMap<>();
             for (String key : List.of("hostname", "port", "username", "database"))
                 same.put(key, settings.text(key, ""));

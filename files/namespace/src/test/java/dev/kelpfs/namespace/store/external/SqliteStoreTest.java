@@ -31,7 +31,7 @@ class SqliteStoreTest extends EntryStoreContract {
         store = Databases.open(choice("filer.db"));
     }
 
-    private DatabaseChoice choice(String file) {
+    private DatabaseConfig choice(String file) {
         return Databases.choice(
                 "sqlite", Map.of("dbFile", directory.resolve(file).toString()));
     }

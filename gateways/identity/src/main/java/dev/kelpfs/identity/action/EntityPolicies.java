@@ -23,7 +23,7 @@ import java.util.function.Function;
 /**
  * IAM actions on the attached and inline policies of users, groups or roles. The actions are the same for all three.
  */
-final class HeldPolicies<M extends Message> {
+final class EntityPolicies<M extends Message> {
     static final int MAX_ATTACHED = 10;
     private static final int MAX_POLICY_NAME_LENGTH = 128;
     private static final String POLICY = "PolicyName";
@@ -53,14 +53,14 @@ final class HeldPolicies<M extends Message> {
     private final HolderType<M> holderType;
     private final Inline<M> inline;
 
-    private HeldPolicies(IamFiles files, HolderType<M> holderType, Inline<M> inline) {
+    private EntityPolicies(IamFiles files, HolderType<M> holderType, Inline<M> inline) {
         this.files = files;
         this.holderType = holderType;
         this.inline = inline;
     }
 
-    static HeldPolicies<Identity> users(IamFiles files) {
-        return new HeldPolicies<>(
+    static EntityPolicies<Identity> users(IamFiles files) {
+        return new EntityPolicies<>(
                 files,
                 new HolderType<>(
                         RecordKind.USERS,
@@ -75,8 +75,8 @@ final class HeldPolicies<M extends Message> {
                 inFile(InlinePolicies.OF_USERS));
     }
 
-    static HeldPolicies<Group> groups(IamFiles files) {
-        return new HeldPolicies<>(
+    static EntityPolicies<Group> groups(IamFiles files) {
+        return new EntityPolicies<>(
                 files,
                 new HolderType<>(
                         RecordKind.GROUPS,
@@ -91,8 +91,8 @@ final class HeldPolicies<M extends Message> {
                 inFile(InlinePolicies.OF_GROUPS));
     }
 
-    static HeldPolicies<IamRole> roles(IamFiles files) {
-        return new HeldPolicies<>(
+    static EntityPolicies<IamRole> roles(IamFiles files) {
+        return new EntityPolicies<>(
                 files,
                 new HolderType<>(
                         RecordKind.ROLES,

@@ -3,10 +3,10 @@ package dev.kelpfs.rpc;
 import java.io.IOException;
 
 /** Thrown when the client of a streaming call has disconnected or stopped reading. */
-public final class ClientGoneException extends IOException {
+public final class ClientDisconnectedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    ClientGoneException(String message) {
+    ClientDisconnectedException(String message) {
         super(message);
     }
 }

@@ -9,16 +9,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Detects volume ids used by more than one collection, which must never happen. Has no side effects. */
-final class SharedIds {
+final class DuplicateVolumeIds {
     private record Use(long id, String collection) {}
 
-    private SharedIds() {}
+    private DuplicateVolumeIds() {}
 
-    static List<String> warnings(ClusterTopology whole) {
+    static List<String> warnings(ClusterTopology topology) {
         Map<Long, TreeSet<String>> collections = new TreeMap<>();
         Stream.concat(
-                        whole.volumes().map(volume -> new Use(volume.id(), volume.collection())),
-                        whole.ecVolumes().map(volume -> new Use(volume.id(), volume.collection())))
+                        topology.volumes().map(volume -> new Use(volume.id(), volume.collection())),
+                        topology.ecVolumes().map(volume -> new Use(volume.id(), volume.collection())))
                 .forEach(use -> collections
                         .computeIfAbsent(use.id(), _ -> new TreeSet<>())
                         .add(use.collection()));

@@ -11,12 +11,12 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol.Command;
 
 /** Raw Redis client that stores one value per path and one sorted set of names per directory. */
-final class BareRedis implements BareClient {
+final class RawRedisClient implements RawDatabaseClient {
     private static final byte[] LAST = {'+'};
 
     private final Jedis redis;
 
-    BareRedis(String address) {
+    RawRedisClient(String address) {
         this.redis = new Jedis(HostAndPort.from(address));
     }
 
@@ -28,7 +28,7 @@ final class BareRedis implements BareClient {
             if (rows.length > 1) all.sendCommand(new CommandArguments(Command.MULTI));
             for (EntryRow row : rows) {
                 all.set(path(row.directory(), row.name()), row.value());
-                all.zadd(names(row.directory()), 0, row.name().getBytes(UTF_8));
+                all.zadd(directoryKey(row.directory()), 0, row.name().getBytes(UTF_8));
             }
             if (rows.length > 1) all.sendCommand(new CommandArguments(Command.EXEC));
             all.sync();
@@ -42,7 +42,7 @@ final class BareRedis implements BareClient {
 
     @Override
     public int list(String directory, String from, int limit) {
-        List<byte[]> found = redis.zrangeByLex(names(directory), ("(" + from).getBytes(UTF_8), LAST, 0, limit);
+        List<byte[]> found = redis.zrangeByLex(directoryKey(directory), ("(" + from).getBytes(UTF_8), LAST, 0, limit);
         List<byte[]> paths = new ArrayList<>();
         for (byte[] name : found) paths.add(path(directory, new String(name, UTF_8)));
         return redis.mget(paths.toArray(byte[][]::new)).size();
@@ -52,7 +52,7 @@ final class BareRedis implements BareClient {
         return (directory + "/" + name).getBytes(UTF_8);
     }
 
-    private static byte[] names(String directory) {
+    private static byte[] directoryKey(String directory) {
         return (directory + '\0').getBytes(UTF_8);
     }
 

@@ -6,4 +6,4 @@ package dev.kelpfs.flags;
  * @param value the value, or {@code set} in place of a secret
  * @param defaultText the default value
  */
-public record ShownFlag(String name, String value, String defaultText, FlagValues.Origin origin) {}
+public record DisplayedFlag(String name, String value, String defaultText, FlagValues.Origin origin) {}

@@ -19,14 +19,14 @@ import java.util.Objects;
  * Estimates the heap footprint of inbound messages during parsing, and rejects an oversized message before its memory
  * is allocated.
  */
-final class WeighedMessages {
+final class MeteredMessages {
     /**
      * Messages up to this size skip the estimation, because their parsed form always fits within the per-message
      * exemption from the memory budget.
      */
     private static final int SMALL_BYTES = 256;
 
-    private WeighedMessages() {}
+    private MeteredMessages() {}
 
     /** Wraps the service to estimate the heap footprint of large request messages. */
     static ServerServiceDefinition of(ServerServiceDefinition service) {
@@ -36,41 +36,41 @@ final class WeighedMessages {
                         service.getServiceDescriptor().getName())
                 .setSchemaDescriptor(service.getServiceDescriptor().getSchemaDescriptor());
         methods.forEach(method -> descriptor.addMethod(method.getMethodDescriptor()));
-        ServerServiceDefinition.Builder weighed = ServerServiceDefinition.builder(descriptor.build());
-        methods.forEach(weighed::addMethod);
-        return weighed.build();
+        ServerServiceDefinition.Builder metered = ServerServiceDefinition.builder(descriptor.build());
+        methods.forEach(metered::addMethod);
+        return metered.build();
     }
 
     private static <Q, A> ServerMethodDefinition<Q, A> of(ServerMethodDefinition<Q, A> method) {
-        MethodDescriptor<Q, A> plain = method.getMethodDescriptor();
-        if (!(plain.getRequestMarshaller() instanceof PrototypeMarshaller<Q> requests)) return method;
+        MethodDescriptor<Q, A> delegate = method.getMethodDescriptor();
+        if (!(delegate.getRequestMarshaller() instanceof PrototypeMarshaller<Q> requests)) return method;
         if (!(requests.getMessagePrototype() instanceof Message)) return method;
         return ServerMethodDefinition.create(
-                plain.toBuilder(new Weighing<>(requests), plain.getResponseMarshaller())
+                delegate.toBuilder(new MeteringMarshaller<>(requests), delegate.getResponseMarshaller())
                         .build(),
                 method.getServerCallHandler());
     }
 
-    private record Weighing<T>(PrototypeMarshaller<T> plain) implements Marshaller<T> {
+    private record MeteringMarshaller<T>(PrototypeMarshaller<T> delegate) implements Marshaller<T> {
         @Override
         public InputStream stream(T message) {
-            return plain.stream(message);
+            return delegate.stream(message);
         }
 
         @Override
         public T parse(InputStream message) {
-            if (isSmall(message)) return plain.parse(message);
+            if (isSmall(message)) return delegate.parse(message);
             ReceivedMessages call = ReceivedMessages.current();
-            T empty = Objects.requireNonNull(plain.getMessagePrototype());
-            ObjectWeight weight = new ObjectWeight(((Message) empty).getDescriptorForType());
+            T empty = Objects.requireNonNull(delegate.getMessagePrototype());
+            HeapSizeEstimator estimator = new HeapSizeEstimator(((Message) empty).getDescriptorForType());
             try {
                 boolean hasKnownLength = message instanceof KnownLength;
-                return plain.parse(
+                return delegate.parse(
                         hasKnownLength
-                                ? new KnownLengthWeighed(message, call, weight)
-                                : new Weighed(message, call, weight));
-            } catch (RuntimeException failed) {
-                if (!call.isRejected()) throw failed;
+                                ? new KnownLengthMeteredStream(message, call, estimator)
+                                : new MeteredStream(message, call, estimator));
+            } catch (RuntimeException e) {
+                if (!call.isRejected()) throw e;
                 // The call has already been rejected, so the handler never sees this placeholder message.
                 return empty;
             }
@@ -79,21 +79,21 @@ final class WeighedMessages {
         private static boolean isSmall(InputStream message) {
             try {
                 return message instanceof KnownLength && message.available() <= SMALL_BYTES;
-            } catch (IOException impossible) {
-                throw new IllegalStateException("the length of an in-memory message must be known", impossible);
+            } catch (IOException e) {
+                throw new IllegalStateException("the length of an in-memory message must be known", e);
             }
         }
     }
 
     /** An input stream that passes message bytes through the heap size estimator on their way to the parser. */
-    private static class Weighed extends FilterInputStream {
+    private static class MeteredStream extends FilterInputStream {
         private final ReceivedMessages call;
-        private final ObjectWeight weight;
+        private final HeapSizeEstimator estimator;
 
-        Weighed(InputStream message, ReceivedMessages call, ObjectWeight weight) {
+        MeteredStream(InputStream message, ReceivedMessages call, HeapSizeEstimator estimator) {
             super(message);
             this.call = call;
-            this.weight = weight;
+            this.estimator = estimator;
         }
 
         @Override
@@ -106,15 +106,15 @@ final class WeighedMessages {
         public int read(byte[] target, int offset, int length) throws IOException {
             int count = super.read(target, offset, length);
             if (count <= 0) return count;
-            weight.read(target, offset, count);
-            call.inboundObjects(weight.bytes());
+            estimator.read(target, offset, count);
+            call.inboundObjects(estimator.bytes());
             return count;
         }
 
         @Override
         public long skip(long count) throws IOException {
             if (count <= 0) return 0;
-            return Math.max(0, read(new byte[(int) Math.min(count, MessageMemory.FREE_BYTES)]));
+            return Math.max(0, read(new byte[(int) Math.min(count, MessageMemory.EXEMPT_BYTES)]));
         }
     }
 
@@ -122,9 +122,9 @@ final class WeighedMessages {
      * A variant that keeps the {@code KnownLength} marker, so that the parser can read an in-memory message in one
      * pass.
      */
-    private static final class KnownLengthWeighed extends Weighed implements KnownLength {
-        KnownLengthWeighed(InputStream message, ReceivedMessages call, ObjectWeight weight) {
-            super(message, call, weight);
+    private static final class KnownLengthMeteredStream extends MeteredStream implements KnownLength {
+        KnownLengthMeteredStream(InputStream message, ReceivedMessages call, HeapSizeEstimator estimator) {
+            super(message, call, estimator);
         }
     }
 }

@@ -7,10 +7,10 @@ import java.util.List;
  *
  * @param problem a description of the server's condition
  */
-public record HeldBackNode(NodeLocation location, String problem) {
-    static List<HeldBackNode> of(Topology topology) {
+public record DegradedNode(NodeLocation location, String problem) {
+    static List<DegradedNode> of(Topology topology) {
         return topology.nodes().stream()
-                .map(node -> new HeldBackNode(node.location, problem(node)))
+                .map(node -> new DegradedNode(node.location, problem(node)))
                 .filter(node -> !node.problem.isEmpty())
                 .sorted((one, other) -> NodeLocation.BY_PLACE.compare(one.location, other.location))
                 .toList();

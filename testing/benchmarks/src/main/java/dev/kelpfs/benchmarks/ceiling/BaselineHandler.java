@@ -13,10 +13,10 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.util.ReferenceCountUtil;
 
 /** Responds to every complete request with the same bytes. */
-final class CeilingHandler extends ChannelInboundHandlerAdapter {
+final class BaselineHandler extends ChannelInboundHandlerAdapter {
     /** The response body, shared by all connections and never released. */
-    private static final ByteBuf BODY = Unpooled.unreleasableBuffer(Unpooled.directBuffer(CeilingServer.BODY_BYTES)
-            .writeZero(CeilingServer.BODY_BYTES)
+    private static final ByteBuf BODY = Unpooled.unreleasableBuffer(Unpooled.directBuffer(BaselineServer.BODY_BYTES)
+            .writeZero(BaselineServer.BODY_BYTES)
             .asReadOnly());
 
     @Override

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Source: https://protobuf.dev/programming-guides/encoding/.
  */
-final class ObjectWeight {
+final class HeapSizeEstimator {
     private static final int MESSAGE_BYTES = 40;
     private static final int FIELD_BYTES = 8;
     private static final int TEXT_BYTES = 48;
@@ -38,17 +38,17 @@ final class ObjectWeight {
 
     private int depth;
     private long position;
-    private long skipped;
+    private long bytesToSkip;
     private Next next = Next.TAG;
     private @Nullable FieldDescriptor field;
     private long number;
     private int bits;
-    private long weight;
+    private long estimatedBytes;
 
-    ObjectWeight(Descriptor type) {
+    HeapSizeEstimator(Descriptor type) {
         types[0] = type;
         ends[0] = Long.MAX_VALUE;
-        weight = of(type);
+        estimatedBytes = of(type);
     }
 
     private static long of(Descriptor type) {
@@ -57,17 +57,17 @@ final class ObjectWeight {
 
     /** Returns the estimated footprint of everything read so far, in bytes. */
     long bytes() {
-        return weight;
+        return estimatedBytes;
     }
 
     void read(byte[] bytes, int from, int count) {
         int end = from + count;
         for (int at = from; at < end; ) {
-            if (skipped > 0) {
-                int now = (int) Math.min(skipped, end - at);
-                skipped -= now;
-                position += now;
-                at += now;
+            if (bytesToSkip > 0) {
+                int skipCount = (int) Math.min(bytesToSkip, end - at);
+                bytesToSkip -= skipCount;
+                position += skipCount;
+                at += skipCount;
             } else {
                 byte part = bytes[at++];
                 position++;
@@ -78,7 +78,7 @@ final class ObjectWeight {
                 number = 0;
                 bits = 0;
             }
-            if (skipped == 0 && next == Next.TAG) endMessages();
+            if (bytesToSkip == 0 && next == Next.TAG) endMessages();
         }
     }
 
@@ -100,14 +100,14 @@ final class ObjectWeight {
     }
 
     private void begin(int tag) {
-        FieldDescriptor known = types[depth].findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+        FieldDescriptor descriptor = types[depth].findFieldByNumber(WireFormat.getTagFieldNumber(tag));
         int wireType = WireFormat.getTagWireType(tag);
-        field = known != null && acceptsWireType(known, wireType) ? known : null;
-        weight += field == null ? UNKNOWN_BYTES : NUMBER_BYTES;
+        field = descriptor != null && acceptsWireType(descriptor, wireType) ? descriptor : null;
+        estimatedBytes += field == null ? UNKNOWN_BYTES : NUMBER_BYTES;
         switch (wireType) {
             case WireFormat.WIRETYPE_VARINT -> next = Next.VALUE;
-            case WireFormat.WIRETYPE_FIXED64 -> skipped = Long.BYTES;
-            case WireFormat.WIRETYPE_FIXED32 -> skipped = Integer.BYTES;
+            case WireFormat.WIRETYPE_FIXED64 -> bytesToSkip = Long.BYTES;
+            case WireFormat.WIRETYPE_FIXED32 -> bytesToSkip = Integer.BYTES;
             case WireFormat.WIRETYPE_LENGTH_DELIMITED -> next = Next.LENGTH;
             default -> {}
         }
@@ -124,13 +124,13 @@ final class ObjectWeight {
             depth++;
             types[depth] = field.getMessageType();
             ends[depth] = position + length;
-            weight += of(types[depth]);
+            estimatedBytes += of(types[depth]);
             return;
         }
         boolean isText =
                 field == null || field.getJavaType() == JavaType.STRING || field.getJavaType() == JavaType.BYTE_STRING;
         // In a packed field each number takes at least one byte, so the length is an upper bound on the element count.
-        weight += isText ? TEXT_BYTES + length : NUMBER_BYTES * length;
-        skipped = length;
+        estimatedBytes += isText ? TEXT_BYTES + length : NUMBER_BYTES * length;
+        bytesToSkip = length;
     }
 }

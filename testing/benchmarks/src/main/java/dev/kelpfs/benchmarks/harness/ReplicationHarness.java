@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
  * Compares writes with one and two replicas on a single machine. There are two volume servers, and the load goes to one
  * of them; the other is idle during single-replica writes.
  */
-public final class CopiesHarness {
+public final class ReplicationHarness {
     private static final int FILE_BYTES = 1024;
     private static final int FRESH_IDS_PER_SECOND = 60_000;
     private static final int MIN_PERCENT = 45;
@@ -48,7 +48,7 @@ public final class CopiesHarness {
     private final byte[] content;
     private final Map<Replicas, List<Sample>> samples = new EnumMap<>(Replicas.class);
 
-    private CopiesHarness(HarnessOptions options, Ticker ticker, Seed seed) {
+    private ReplicationHarness(HarnessOptions options, Ticker ticker, Seed seed) {
         this.options = options;
         this.ticker = ticker;
         this.random = seed.random();
@@ -62,11 +62,12 @@ public final class CopiesHarness {
      * @param args see {@code benchmarks/README.md}
      */
     public static void main(String[] args) throws Exception {
-        CopiesHarness harness;
+        ReplicationHarness harness;
         try {
-            harness = new CopiesHarness(HarnessOptions.parse(args), Ticker.system(), Seed.announced("bench copies"));
-        } catch (IllegalArgumentException usageError) {
-            System.err.println(usageError.getMessage());
+            harness =
+                    new ReplicationHarness(HarnessOptions.parse(args), Ticker.system(), Seed.announced("bench copies"));
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage());
             System.exit(2);
             return;
         }
@@ -79,7 +80,7 @@ public final class CopiesHarness {
         try (HttpFiles http = new HttpFiles();
                 TestDirectory directory = TestDirectory.create("bench-copies");
                 ReplicaServers servers = ReplicaServers.start(http, options.weed(), directory)) {
-            LoadGenerator load = options.ownLoad()
+            LoadGenerator load = options.useBuiltInLoad()
                     ? new BuiltInLoad(ticker)
                     : WrkLoad.find(directory.path())
                             .<LoadGenerator>map(wrk -> wrk)

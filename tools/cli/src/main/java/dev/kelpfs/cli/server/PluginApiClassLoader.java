@@ -6,13 +6,13 @@ import java.util.List;
  * Parent class loader for plugins. Exposes only the store interface, the settings classes and the logging API; plugins
  * must bundle all other dependencies.
  */
-final class PublishedClasses extends ClassLoader {
+final class PluginApiClassLoader extends ClassLoader {
     private static final List<String> PACKAGES =
             List.of("dev.kelpfs.filerstore.", "dev.kelpfs.core.", "org.slf4j.", "org.jspecify.");
 
     private final ClassLoader application;
 
-    PublishedClasses(ClassLoader application) {
+    PluginApiClassLoader(ClassLoader application) {
         super("published", ClassLoader.getPlatformClassLoader());
         this.application = application;
     }

@@ -13,19 +13,19 @@ import java.nio.file.Path;
  * Parses the first few records with each version and picks the version that yields more valid records. The wrong
  * version would make every record unreadable.
  */
-public final class RecordVersionChoice {
+public final class RecordVersionDetector {
     private static final int SAMPLE_RECORDS = 16;
 
     private final DiskFile dat;
     private final Path path;
 
-    public RecordVersionChoice(DiskFile dat, Path path) {
+    public RecordVersionDetector(DiskFile dat, Path path) {
         this.dat = dat;
         this.path = path;
     }
 
     /** Returns the version that yields more valid records, or {@code first} on a tie. */
-    public RecordVersion between(RecordVersion first, RecordVersion second, Superblock superblock) throws IOException {
+    public RecordVersion choose(RecordVersion first, RecordVersion second, Superblock superblock) throws IOException {
         return countValidRecords(second, superblock) > countValidRecords(first, superblock) ? second : first;
     }
 
@@ -52,7 +52,7 @@ public final class RecordVersionChoice {
             if (header.key().bits() == 0 || header.bodyBytes() < 0) return -1;
             RecordReader.verify(dat, path, version, at, header.key().bits(), header.bodyBytes());
             return at + version.recordBytes(header.bodyBytes());
-        } catch (CorruptRecordException noRecord) {
+        } catch (CorruptRecordException e) {
             return -1;
         }
     }

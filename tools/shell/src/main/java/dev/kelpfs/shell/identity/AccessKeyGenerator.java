@@ -6,13 +6,13 @@ import dev.kelpfs.wire.iam.Credential;
 import java.util.random.RandomGenerator;
 
 /** Generates access keys. */
-final class NewKey {
-    private static final String ID_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
-    private static final String SECRET_LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
+final class AccessKeyGenerator {
+    private static final String ID_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
+    private static final String SECRET_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
     private static final int ID_LENGTH = 16;
     private static final int SECRET_LENGTH = 40;
 
-    private NewKey() {}
+    private AccessKeyGenerator() {}
 
     /** Returns the key given by the flags, or a random one if they are empty. */
     static Credential of(CommandRun run) throws CommandException {
@@ -31,15 +31,15 @@ final class NewKey {
 
     static Credential random(RandomGenerator random) {
         return Credential.newBuilder()
-                .setAccessKey("AKIA" + text(ID_LETTERS, ID_LENGTH, random))
-                .setSecretKey(text(SECRET_LETTERS, SECRET_LENGTH, random))
+                .setAccessKey("AKIA" + text(ID_ALPHABET, ID_LENGTH, random))
+                .setSecretKey(text(SECRET_ALPHABET, SECRET_LENGTH, random))
                 .setStatus("Active")
                 .build();
     }
 
-    private static String text(String letters, int length, RandomGenerator random) {
+    private static String text(String alphabet, int length, RandomGenerator random) {
         StringBuilder out = new StringBuilder(length);
-        while (out.length() < length) out.append(letters.charAt(random.nextInt(letters.length())));
+        while (out.length() < length) out.append(alphabet.charAt(random.nextInt(alphabet.length())));
         return out.toString();
     }
 }

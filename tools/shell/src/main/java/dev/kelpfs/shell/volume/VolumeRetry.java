@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Runs an operation on a volume that may have been moved or deleted since the command fetched the cluster state. */
-final class PresentVolume {
+final class VolumeRetry {
     /**
      * Maximum number of retries. SeaweedFS masters learn that a volume was moved or deleted only from the next
      * heartbeat.
@@ -23,7 +23,7 @@ final class PresentVolume {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    private PresentVolume() {}
+    private VolumeRetry() {}
 
     /** An operation against the servers that currently hold the volume. */
     @FunctionalInterface
@@ -42,13 +42,13 @@ final class PresentVolume {
         for (int polls = 0; ; polls++) {
             try {
                 return Optional.of(step.run(current));
-            } catch (StepFailedException failed) {
-                if (polls == MAX_POLLS || ErrorCode.of(failed) != ErrorCode.VOLUME_NOT_FOUND) throw failed;
+            } catch (StepFailedException e) {
+                if (polls == MAX_POLLS || ErrorCode.of(e) != ErrorCode.VOLUME_NOT_FOUND) throw e;
                 run.session().pause().sleep(POLL_INTERVAL);
-                Optional<ReplicatedVolume> now = PlannedSteps.cluster(run).volume(volume.id());
-                if (now.isPresent()) current = now.get();
+                Optional<ReplicatedVolume> latest = PlannedSteps.cluster(run).volume(volume.id());
+                if (latest.isPresent()) current = latest.get();
                 else if (isDeleted(run, volume.id())) return Optional.empty();
-                else throw failed;
+                else throw e;
             }
         }
     }
@@ -64,7 +64,7 @@ final class PresentVolume {
         return run
                 .session()
                 .masters()
-                .callLeader("lookup of volume " + volume, MasterRpc.SHORT, stub -> stub.lookupVolume(request))
+                .callLeader("lookup of volume " + volume, MasterRpc.SHORT_TIMEOUT, stub -> stub.lookupVolume(request))
                 .getVolumeIdLocationsList()
                 .stream()
                 .allMatch(found -> found.getLocationsCount() == 0 && SeaweedErrors.isUnknownVolume(found.getError()));

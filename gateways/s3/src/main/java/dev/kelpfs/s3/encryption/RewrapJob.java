@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
  * Rewraps the data keys of stored objects with the latest KMS key versions, so that older versions can be retired.
  * Object content is untouched, and the KMS never exposes a plaintext key. Not thread-safe.
  */
-public final class Rewrapping {
+public final class RewrapJob {
     private static final int UNAVAILABLE = 503;
     /**
      * Maximum attempts for a file that is being modified concurrently. The filer itself waits briefly on each attempt.
@@ -46,7 +46,7 @@ public final class Rewrapping {
      *
      * @param problems called with each object that could not be rewrapped, and the reason
      */
-    public Rewrapping(FileTree files, KeyManagement service, BiConsumer<EntryPath, String> problems) {
+    public RewrapJob(FileTree files, KeyManagement service, BiConsumer<EntryPath, String> problems) {
         this.files = files;
         this.versions = service.latestVersions();
         this.problems = problems;
@@ -80,38 +80,38 @@ public final class Rewrapping {
 
     private void visit(EntryPath path, Entry entry) {
         try {
-            renew(path, entry);
+            rewrap(path, entry);
             if (EntryMode.isDirectory(entry)) run(path);
-        } catch (FilerException busy) {
-            if (busy.reason() != Reason.BUSY) throw new UncheckedIOException(busy);
+        } catch (FilerException e) {
+            if (e.reason() != Reason.BUSY) throw new UncheckedIOException(e);
             failed++;
-            problems.accept(path, String.valueOf(busy.getMessage()));
-        } catch (S3Exception | IllegalArgumentException rejected) {
+            problems.accept(path, String.valueOf(e.getMessage()));
+        } catch (S3Exception | IllegalArgumentException e) {
             // There is no point in continuing while the KMS is unavailable.
-            if (rejected instanceof S3Exception known && known.status() == UNAVAILABLE) throw rejected;
+            if (e instanceof S3Exception known && known.status() == UNAVAILABLE) throw e;
             failed++;
-            problems.accept(path, String.valueOf(rejected.getMessage()));
+            problems.accept(path, String.valueOf(e.getMessage()));
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    private void renew(EntryPath path, Entry entry) throws IOException {
-        Map<String, WrappedKey> renewed = new HashMap<>();
+    private void rewrap(EntryPath path, Entry entry) throws IOException {
+        Map<String, WrappedKey> rewrappedKeys = new HashMap<>();
         boolean[] hasKeys = {false};
         withKeys(entry, json -> {
             KeyRecord record = KeyRecord.parse(json);
             if (!record.isWrapped()) return json;
             hasKeys[0] = true;
             WrappedKey old = record.wrapped();
-            if (!renewed.containsKey(old.ciphertext())) {
-                versions.rewrapped(old).ifPresent(key -> renewed.put(old.ciphertext(), key));
+            if (!rewrappedKeys.containsKey(old.ciphertext())) {
+                versions.rewrapped(old).ifPresent(key -> rewrappedKeys.put(old.ciphertext(), key));
             }
             return json;
         });
         if (hasKeys[0]) objects++;
-        if (renewed.isEmpty()) return;
-        for (int attemptsLeft = MAX_ATTEMPTS - 1; !tryReplace(path, renewed, attemptsLeft == 0); attemptsLeft--)
+        if (rewrappedKeys.isEmpty()) return;
+        for (int attemptsLeft = MAX_ATTEMPTS - 1; !tryReplace(path, rewrappedKeys, attemptsLeft == 0); attemptsLeft--)
             Thread.onSpinWait();
         changed++;
     }
@@ -121,24 +121,25 @@ public final class Rewrapping {
      *
      * @return false if the file is being modified concurrently and this is not the last attempt
      */
-    private boolean tryReplace(EntryPath path, Map<String, WrappedKey> renewed, boolean isLast) throws IOException {
+    private boolean tryReplace(EntryPath path, Map<String, WrappedKey> rewrappedKeys, boolean isLast)
+            throws IOException {
         try {
             files.change(List.of(path), changes -> {
                 Optional<Entry> now = changes.find(path);
                 // If the object was overwritten in the meantime, its new keys are left unchanged.
-                if (now.isPresent()) changes.put(path, withKeys(now.get(), json -> replaced(json, renewed)));
+                if (now.isPresent()) changes.put(path, withKeys(now.get(), json -> replaced(json, rewrappedKeys)));
                 return now;
             });
             return true;
-        } catch (FilerException busy) {
-            if (isLast || busy.reason() != Reason.BUSY) throw busy;
+        } catch (FilerException e) {
+            if (isLast || e.reason() != Reason.BUSY) throw e;
             return false;
         }
     }
 
-    private static ByteString replaced(ByteString json, Map<String, WrappedKey> renewed) {
+    private static ByteString replaced(ByteString json, Map<String, WrappedKey> rewrappedKeys) {
         KeyRecord record = KeyRecord.parse(json);
-        WrappedKey key = record.isWrapped() ? renewed.get(record.wrapped().ciphertext()) : null;
+        WrappedKey key = record.isWrapped() ? rewrappedKeys.get(record.wrapped().ciphertext()) : null;
         return key == null ? json : record.replaced(json, key);
     }
 

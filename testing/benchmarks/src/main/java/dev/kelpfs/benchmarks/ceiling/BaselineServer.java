@@ -17,20 +17,20 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 
 /** Upper-bound baseline: a Netty server that returns a fixed 1 KiB body. Runs in a separate process. */
-public final class CeilingServer implements AutoCloseable {
+public final class BaselineServer implements AutoCloseable {
     /** Size of every response. */
     public static final int BODY_BYTES = 1024;
 
     private final EventLoopGroup loops;
     private final Channel channel;
 
-    private CeilingServer(EventLoopGroup loops, Channel channel) {
+    private BaselineServer(EventLoopGroup loops, Channel channel) {
         this.loops = loops;
         this.channel = channel;
     }
 
     /** Starts the server. Port 0 selects any free port. */
-    public static CeilingServer start(InetSocketAddress listen, int loopThreads) throws InterruptedException {
+    public static BaselineServer start(InetSocketAddress listen, int loopThreads) throws InterruptedException {
         boolean epoll = Epoll.isAvailable();
         IoHandlerFactory io = epoll ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         Class<? extends ServerChannel> type = epoll ? EpollServerSocketChannel.class : NioServerSocketChannel.class;
@@ -41,10 +41,10 @@ public final class CeilingServer implements AutoCloseable {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel connection) {
-                        connection.pipeline().addLast(new HttpServerCodec(), new CeilingHandler());
+                        connection.pipeline().addLast(new HttpServerCodec(), new BaselineHandler());
                     }
                 });
-        return new CeilingServer(loops, bootstrap.bind(listen).sync().channel());
+        return new BaselineServer(loops, bootstrap.bind(listen).sync().channel());
     }
 
     /** Returns the bound address. */
@@ -65,7 +65,7 @@ public final class CeilingServer implements AutoCloseable {
      */
     public static void main(String[] args) throws InterruptedException {
         InetSocketAddress listen = new InetSocketAddress(args[0], Integer.parseInt(args[1]));
-        CeilingServer server = start(listen, Runtime.getRuntime().availableProcessors());
+        BaselineServer server = start(listen, Runtime.getRuntime().availableProcessors());
         System.out.println("ceiling ready on " + server.address());
         server.channel.closeFuture().sync();
     }

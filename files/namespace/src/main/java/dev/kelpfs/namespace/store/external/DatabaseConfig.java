@@ -19,9 +19,9 @@ import java.util.ServiceLoader;
  * @param others path-specific databases, keyed by directory. These directories must not be nested, and these databases
  *     must not have path-specific databases themselves
  */
-public record DatabaseChoice(StoreSettings settings, ClassLoader drivers, Map<EntryPath, DatabaseChoice> others) {
+public record DatabaseConfig(StoreSettings settings, ClassLoader drivers, Map<EntryPath, DatabaseConfig> others) {
     /** Creates a configuration with one database for all paths. */
-    public DatabaseChoice(StoreSettings settings, ClassLoader drivers) {
+    public DatabaseConfig(StoreSettings settings, ClassLoader drivers) {
         this(settings, drivers, Map.of());
     }
 
@@ -38,12 +38,11 @@ public record DatabaseChoice(StoreSettings settings, ClassLoader drivers, Map<En
             for (FilerStoreProvider provider : ServiceLoader.load(FilerStoreProvider.class, drivers)) {
                 if (provider.types().contains(settings.type())) return provider.open(settings);
             }
-        } catch (ConfigurationException invalid) {
-            throw new IOException(invalid.getMessage(), invalid);
-        } catch (ServiceConfigurationError | LinkageError broken) {
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (ServiceConfigurationError | LinkageError e) {
             throw new IOException(
-                    "cannot load the jars in " + drivers.getName() + " for [" + settings.type() + "]: " + broken,
-                    broken);
+                    "cannot load the jars in " + drivers.getName() + " for [" + settings.type() + "]: " + e, e);
         }
         throw new IOException("no jar in " + drivers.getName() + " provides a store for [" + settings.type() + "]"
                 + (settings.type().startsWith(PLUGIN) ? "" : "; " + DriverLibraries.REMEDY));

@@ -3,7 +3,7 @@ package dev.kelpfs.benchmarks.stores;
 import java.sql.SQLException;
 
 /** A raw database client that stores and finds entries with the simplest possible statements. Not thread-safe. */
-interface BareClient extends AutoCloseable {
+interface RawDatabaseClient extends AutoCloseable {
     /** A stored row. */
     record EntryRow(String directory, String name, byte[] value) {}
 

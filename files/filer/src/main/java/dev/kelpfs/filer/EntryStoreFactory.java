@@ -4,7 +4,7 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.MemoryStore;
 import dev.kelpfs.namespace.store.RocksDbStore;
-import dev.kelpfs.namespace.store.external.DatabaseChoice;
+import dev.kelpfs.namespace.store.external.DatabaseConfig;
 import dev.kelpfs.namespace.store.external.ExternalStore;
 import dev.kelpfs.namespace.store.external.StoreOwner;
 import java.io.IOException;
@@ -13,8 +13,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /** Opens the configured metadata store. */
-final class StoreChoice {
-    private StoreChoice() {}
+final class EntryStoreFactory {
+    private EntryStoreFactory() {}
 
     /**
      * Opens the store.
@@ -24,7 +24,7 @@ final class StoreChoice {
      */
     static EntryStore open(
             Optional<Path> embedded,
-            Optional<DatabaseChoice> database,
+            Optional<DatabaseConfig> database,
             Disk disk,
             InstantSource clock,
             StoreOwner owner)

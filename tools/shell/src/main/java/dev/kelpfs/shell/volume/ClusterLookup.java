@@ -10,8 +10,8 @@ import dev.kelpfs.shell.command.CommandException;
 import java.util.stream.Collectors;
 
 /** Resolves user-supplied server and volume names; errors list the valid choices. Has no side effects. */
-public final class ClusterParts {
-    private ClusterParts() {}
+public final class ClusterLookup {
+    private ClusterLookup() {}
 
     /**
      * Returns the named server.
@@ -29,13 +29,13 @@ public final class ClusterParts {
     private static boolean isAt(StorageServer server, String name) {
         try {
             return server.address().isSameServer(ServerAddress.parse(name));
-        } catch (IllegalArgumentException noAddress) {
+        } catch (IllegalArgumentException e) {
             return false;
         }
     }
 
     static ReplicatedVolume volume(ClusterView cluster, String id) throws CommandException {
-        VolumeId volumeId = new VolumeId((int) VolumeIdFlags.one(id));
+        VolumeId volumeId = new VolumeId((int) VolumeIdFlags.parse(id));
         return cluster.volume(volumeId)
                 .orElseThrow(() -> new CommandException(
                         "volume " + volumeId + " not found; run volume.list to see the available volumes"));

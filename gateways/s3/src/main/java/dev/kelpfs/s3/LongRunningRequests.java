@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Source: docs/protocol/s3.md, Long-running operations.
  */
-final class LongRequests {
-    private static final Logger LOG = LoggerFactory.getLogger(LongRequests.class);
+final class LongRunningRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(LongRunningRequests.class);
     private static final byte[] START = XmlWriter.DECLARATION.getBytes(StandardCharsets.US_ASCII);
     private static final byte[] BLANK = {' '};
     private static final int FIRST_SERVER_ERROR = 500;
@@ -43,7 +43,7 @@ final class LongRequests {
      *
      * @param keepAliveInterval the time between keep-alive bytes; the first is sent after twice this interval
      */
-    LongRequests(Duration keepAliveInterval, S3Errors errors) {
+    LongRunningRequests(Duration keepAliveInterval, S3Errors errors) {
         this.keepAliveInterval = keepAliveInterval;
         this.errors = errors;
     }
@@ -77,14 +77,14 @@ final class LongRequests {
     private static Optional<Response> await(Future<Response> work, Duration limit) throws Exception {
         try {
             return Optional.of(work.get(limit.toNanos(), TimeUnit.NANOSECONDS));
-        } catch (TimeoutException stillRunning) {
+        } catch (TimeoutException e) {
             return Optional.empty();
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof Exception known) throw known;
-            throw failed;
-        } catch (InterruptedException stopping) {
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Exception known) throw known;
+            throw e;
+        } catch (InterruptedException e) {
             work.cancel(true);
-            throw stopping;
+            throw e;
         }
     }
 
@@ -102,12 +102,11 @@ final class LongRequests {
     private Optional<Response> result(Request request, Future<Response> work) throws InterruptedException {
         try {
             return await(work, keepAliveInterval);
-        } catch (InterruptedException stopping) {
-            throw stopping;
-        } catch (Exception failed) {
-            Response error = errors.afterStart(request, failed);
-            if (error.status() >= FIRST_SERVER_ERROR)
-                LOG.error("{} {} failed", request.method(), request.rawPath(), failed);
+        } catch (InterruptedException e) {
+            throw e;
+        } catch (Exception e) {
+            Response error = errors.afterStart(request, e);
+            if (error.status() >= FIRST_SERVER_ERROR) LOG.error("{} {} failed", request.method(), request.rawPath(), e);
             return Optional.of(error);
         }
     }

@@ -32,11 +32,11 @@ import java.util.concurrent.Executors;
 /**
  * Compares copying a 1 GiB volume between volume servers with a gRPC stream of the same size whose data is discarded.
  */
-final class VolumeCopies {
+final class VolumeCopyBenchmark {
     private static final int FILE_BYTES = 1 << 20;
     private static final int FILES = 1024;
 
-    private VolumeCopies() {}
+    private VolumeCopyBenchmark() {}
 
     /** Times for one round, in seconds. */
     record Times(double copy, double stream) {}
@@ -57,8 +57,8 @@ final class VolumeCopies {
                 try {
                     for (int i = 0; i < FILES; i++) response.send(piece);
                     out.onCompleted();
-                } catch (IOException gone) {
-                    out.onError(gone);
+                } catch (IOException e) {
+                    out.onError(e);
                 }
             });
         }

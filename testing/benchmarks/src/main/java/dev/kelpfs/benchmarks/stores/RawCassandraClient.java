@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.Objects;
 
 /** Raw client for the {@code filemeta} table of the {@code cassandra2} store. All clients share one session. */
-final class BareCassandra implements BareClient {
+final class RawCassandraClient implements RawDatabaseClient {
     private final CqlSession session;
     private final PreparedStatement insert;
     private final PreparedStatement find;
@@ -21,7 +21,7 @@ final class BareCassandra implements BareClient {
      *
      * @param session a session in the table's keyspace
      */
-    BareCassandra(CqlSession session) {
+    RawCassandraClient(CqlSession session) {
         this.session = session;
         this.insert = session.prepare(
                 "INSERT INTO filemeta (dirhash, directory, name, meta) VALUES (?, ?, ?, ?) USING TTL 0");

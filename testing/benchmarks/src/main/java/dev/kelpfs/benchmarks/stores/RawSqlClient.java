@@ -9,14 +9,14 @@ import java.sql.SQLException;
  * Raw client for the {@code filemeta} table of the {@code postgres2} and {@code mysql2} stores, on a dedicated
  * connection.
  */
-final class BareSql implements BareClient {
+final class RawSqlClient implements RawDatabaseClient {
     private final Connection connection;
     private final PreparedStatement insert;
     private final PreparedStatement insertTwo;
     private final PreparedStatement find;
     private final PreparedStatement list;
 
-    BareSql(Connection connection) throws SQLException {
+    RawSqlClient(Connection connection) throws SQLException {
         this.connection = connection;
         boolean isPostgres = connection.getMetaData().getDatabaseProductName().equals("PostgreSQL");
         String begin = "INSERT INTO filemeta (dirhash, name, directory, meta) VALUES (?, ?, ?, ?) ";
