@@ -495,6 +495,7 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
+                  <arg>-Xdoclint:all,-missing</arg>
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                   <arg>--should-stop=ifError=FLOW</arg>

@@ -66,8 +66,8 @@ class ByteRangesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "bytes=2-4         | One           | One",
-                "BYTES=2-4         | One           | One",
+                "bytes=2-4         | Single        | Single",
+                "BYTES=2-4         | Single        | Single",
                 "bytes=11-         | Unsatisfiable | Unsatisfiable",
                 "bytes=10-         | Unsatisfiable | Unsatisfiable",
                 "bytes=-0          | Unsatisfiable | Unsatisfiable",
@@ -75,8 +75,8 @@ class ByteRangesTest {
                 "bytes=a-b         | Unsatisfiable | Whole",
                 "items=0-1         | Whole         | Whole",
                 "bytes=            | Whole         | Whole",
-                "bytes=0-1,100-200 | One           | Whole",
-                "bytes=0-1,4-5     | Several       | Whole",
+                "bytes=0-1,100-200 | Single        | Whole",
+                "bytes=0-1,4-5     | Multiple      | Whole",
                 "bytes=0-8,1-9     | Whole         | Whole",
             })
     void handlesEdgeCasesPerRfcAndS3(String header, String standard, String single) {

@@ -33,7 +33,7 @@ public record FileId(VolumeId volume, NeedleKey key, Cookie cookie) {
     }
 
     /**
-     * Parses the part after the volume id: {@code keycookie} as 9 to 24 hex digits, the last 8 being the cookie,
+     * Parses the part after the volume id: the key and cookie as 9 to 24 hex digits, the last 8 being the cookie,
      * optionally followed by {@code _delta}, a decimal number below {@link #MAX_COUNT} that is added to the key.
      *
      * @throws IllegalArgumentException if the text is malformed

@@ -178,11 +178,7 @@ final class NeedleWrites implements EventLoopHandler {
         }
     }
 
-    /**
-     * An upload being stored on the event loop.
-     *
-     * @param peers the servers hosting the other replicas
-     */
+    /** An upload being stored on the event loop. */
     private final class InlineAppend implements RecordAppender.PendingAppend {
         private final Exchange exchange;
         private final NeedleUpload upload;

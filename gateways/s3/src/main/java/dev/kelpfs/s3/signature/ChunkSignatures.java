@@ -40,7 +40,7 @@ public final class ChunkSignatures {
     /**
      * Ends a chunk.
      *
-     * @throws S3Exception SignatureDoesNotMatch if the signature is invalid
+     * @throws dev.kelpfs.s3.protocol.S3Exception SignatureDoesNotMatch if the signature is invalid
      */
     public void endChunk(String signature) {
         check("AWS4-HMAC-SHA256-PAYLOAD" + dateAndScope + previous + "\n" + EMPTY_HASH + "\n" + digest(), signature);
@@ -49,7 +49,7 @@ public final class ChunkSignatures {
     /**
      * Ends the trailer.
      *
-     * @throws S3Exception SignatureDoesNotMatch if the signature is invalid
+     * @throws dev.kelpfs.s3.protocol.S3Exception SignatureDoesNotMatch if the signature is invalid
      */
     public void endTrailer(String signature) {
         check("AWS4-HMAC-SHA256-TRAILER" + dateAndScope + previous + "\n" + digest(), signature);
