@@ -5,11 +5,11 @@ import { join } from 'node:path';
 
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 /** Pages that must be readable on a phone without scrolling a table. */
-const WHOLE = ['overview', 'events', 'why', 'refused'];
+const MUST_FIT = ['overview', 'events', 'diagnostics', 'rejected'];
 const VIEWS = [['light', 1400], ['dark', 390]];
 
 /** @returns a function that checks a page, appends its findings to problems, and saves a screenshot of each view */
-export async function looker(browser, state, origin, pictures, problems) {
+export async function looker(browser, state, origin, screenshots, problems) {
   const views = await Promise.all(VIEWS.map(async ([colorScheme, width]) => {
     const context = await browser.newContext({ storageState: state, colorScheme, viewport: { width, height: 900 } });
     const page = await context.newPage();
@@ -22,16 +22,16 @@ export async function looker(browser, state, origin, pictures, problems) {
     for (const view of views) {
       const { page, colorScheme, width } = view;
       view.name = `${name} ${colorScheme} ${width}`;
-      const answer = await page.goto(`${origin}/${address}`);
-      if (answer.status() !== 200) problems.push(`${view.name}: status ${answer.status()}`);
+      const response = await page.goto(`${origin}/${address}`);
+      if (response.status() !== 200) problems.push(`${view.name}: status ${response.status()}`);
       if (await page.locator('.plot').count()) await page.locator('.plot canvas').first().waitFor();
-      await page.screenshot({ path: join(pictures, `${name}-${width}-${colorScheme}.png`), fullPage: true });
+      await page.screenshot({ path: join(screenshots, `${name}-${width}-${colorScheme}.png`), fullPage: true });
       const wide = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
       if (wide > 0) problems.push(`${view.name}: ${wide} pixels too wide`);
-      const isCut = await page.evaluate(() => [...document.querySelectorAll('.wide')].some(
+      const isClipped = await page.evaluate(() => [...document.querySelectorAll('.table-scroll')].some(
         each => each.checkVisibility() && each.scrollWidth > each.clientWidth + 1));
-      if (WHOLE.includes(name) && isCut) {
-        problems.push(`${view.name}: a table is cut`);
+      if (MUST_FIT.includes(name) && isClipped) {
+        problems.push(`${view.name}: a table is clipped`);
       }
       await page.evaluate(axe);
       for (const found of (await page.evaluate(() => window.axe.run())).violations) {

@@ -83,9 +83,9 @@ export async function start(security) {
 /** An event receiver. @returns its address, the bodies received, and a function that stops it */
 export async function startHook() {
   const bodies = [];
-  const hook = createServer(async (asked, reply) => {
+  const hook = createServer(async (incoming, reply) => {
     let body = '';
-    for await (const piece of asked) body += piece;
+    for await (const chunk of incoming) body += chunk;
     bodies.push(body);
     reply.end();
   });
@@ -96,14 +96,14 @@ export async function startHook() {
 /** A proxy that serves the console under a path prefix. @returns the address, and a function that stops it */
 export async function startProxy(console_, path) {
   const { hostname, port } = new URL(console_);
-  const proxy = createServer((asked, reply) => {
-    if (!asked.url.startsWith(path)) { reply.statusCode = 404; reply.end('not below the path'); return; }
-    const passed = request({ hostname, port, method: asked.method, path: `/${asked.url.slice(path.length)}`, headers: asked.headers }, answer => {
-      reply.writeHead(answer.statusCode, answer.headers);
-      answer.pipe(reply);
+  const proxy = createServer((incoming, reply) => {
+    if (!incoming.url.startsWith(path)) { reply.statusCode = 404; reply.end('not below the path'); return; }
+    const passed = request({ hostname, port, method: incoming.method, path: `/${incoming.url.slice(path.length)}`, headers: incoming.headers }, response => {
+      reply.writeHead(response.statusCode, response.headers);
+      response.pipe(reply);
     });
     passed.on('error', () => reply.destroy());
-    asked.pipe(passed);
+    incoming.pipe(passed);
   });
   await new Promise(done => proxy.listen(0, HOST, done));
   return { address: `http://${HOST}:${proxy.address().port}${path}`, stop: () => { proxy.closeAllConnections(); proxy.close(); } };

@@ -9,8 +9,8 @@ import { looker } from './look.mjs';
 import { settings, startProvider, trust } from './provider.mjs';
 import { freePort, start, startHook, startProxy } from './server.mjs';
 
-const pictures = process.argv[2];
-mkdirSync(pictures, { recursive: true });
+const screenshots = process.argv[2];
+mkdirSync(screenshots, { recursive: true });
 const path = process.env.PATH.split(':').map(each => join(each, 'chromium')).find(each => {
   try { return readFileSync(each).length > 0; } catch { return false; }
 });
@@ -55,7 +55,7 @@ async function reloadUntil(page, text) {
     if (await page.getByText(text).count()) return;
     await page.waitForTimeout(1000);
   }
-  throw new Error(`"${text}" does not come: ${await page.locator('main').innerText()}`);
+  throw new Error(`"${text}" did not appear: ${await page.locator('main').innerText()}`);
 }
 
 try {
@@ -63,16 +63,16 @@ try {
   const page = await context.newPage();
   await step('the printed link opens the console, once', async () => {
     await page.goto(server.link);
-    await page.getByRole('heading', { name: 'All is well' }).waitFor();
+    await page.getByRole('heading', { name: 'Healthy' }).waitFor();
     const other = await (await browser.newContext()).newPage();
     await other.goto(server.link);
-    await other.getByText('This link was used before').waitFor();
+    await other.getByText('This login link has already been used').waitFor();
   });
   await step('a bucket is created', async () => {
     await page.getByRole('link', { name: 'Buckets' }).click();
-    await page.getByLabel('Name of a new bucket').fill('holidays');
+    await page.getByLabel('Bucket name', { exact: true }).fill('holidays');
     await page.getByRole('button', { name: 'Create' }).click();
-    await page.getByText('The bucket holidays is there.').waitFor();
+    await page.getByText('Bucket holidays created.').waitFor();
   });
   await step('a folder is uploaded', async () => {
     const folder = join(mkdtempSync(join(tmpdir(), 'kelp-folder-')), 'summer');
@@ -87,8 +87,8 @@ try {
   });
   await step('an anonymous user opens a shared link', async () => {
     await page.goto(`${origin}/object?bucket=holidays&key=summer/notes.txt`);
-    await page.getByRole('button', { name: 'Make a link' }).click();
-    const link = await page.getByLabel('The link', { exact: true }).inputValue();
+    await page.getByRole('button', { name: 'Create presigned URL' }).click();
+    const link = await page.getByLabel('Presigned URL', { exact: true }).inputValue();
     assert.equal(await (await fetch(link)).text(), 'wind from the north\n');
     console.log(`    ${Math.round((Date.now() - begun) / 1000)} s since the link was printed`);
   });
@@ -108,8 +108,8 @@ try {
     writeFileSync(file, Buffer.alloc(33 << 20, 7));
     const sent = [];
     page.on('request', request => {
-      const asked = new URL(request.url()).searchParams;
-      if (asked.get('step') === 'part') sent.push(asked.get('number'));
+      const query = new URL(request.url()).searchParams;
+      if (query.get('step') === 'part') sent.push(query.get('number'));
     });
     const isSecond = address => address.searchParams.get('step') === 'part' && address.searchParams.get('number') === '2';
     let broken;
@@ -131,12 +131,12 @@ try {
     assert.equal(readFileSync(await download.path(), 'utf8'), 'wind from the north\n');
   });
   await step('an object is copied, and the copy moved', async () => {
-    await page.getByLabel('Where to').fill('holidays/winter/');
-    await page.getByRole('button', { name: 'Copy there' }).click();
-    await page.getByText('This is the copy.').waitFor();
-    await page.getByLabel('Where to').fill('holidays/winter/moved.txt');
-    await page.getByRole('button', { name: 'Move there' }).click();
-    await page.getByText('The object is here now.').waitFor();
+    await page.getByLabel('Destination').fill('holidays/winter/');
+    await page.getByRole('button', { name: 'Copy', exact: true }).click();
+    await page.getByText('Object copied.').waitFor();
+    await page.getByLabel('Destination').fill('holidays/winter/moved.txt');
+    await page.getByRole('button', { name: 'Move', exact: true }).click();
+    await page.getByText('Object moved.').waitFor();
     await page.goto(`${origin}/objects?bucket=holidays&prefix=winter/`);
     assert.deepEqual(await page.locator('.file').allInnerTexts(), ['moved.txt']);
   });
@@ -147,7 +147,7 @@ try {
     const visit = await context.newPage();
     await visit.goto(`http://${new URL(origin).hostname}:${foreign.address().port}/`);
     await visit.getByRole('button').click();
-    await visit.getByText('a page of another site').waitFor();
+    await visit.getByText('cross-site request').waitFor();
     await visit.goto(`${origin}/buckets`);
     assert.equal(await visit.getByText('stolen').count(), 0);
     await visit.close();
@@ -156,65 +156,65 @@ try {
   await step('an application receives bucket events', async () => {
     assert.match(await server.shell(`s3.events -name=hook -endpoint=${hook.address}`), /arn:minio:sqs::hook:webhook/);
     await page.goto(`${origin}/bucket?name=holidays`);
-    await page.getByRole('button', { name: 'Add' }).last().click();
-    await page.getByText('The rule is there.').waitFor();
-    await page.goto(`${origin}/copies`);
+    await page.getByRole('button', { name: 'Add notification' }).click();
+    await page.getByText('Event notification added.').waitFor();
+    await page.goto(`${origin}/replication`);
     await page.getByRole('rowheader', { name: 'hook' }).waitFor();
     assert.equal(await page.getByText('secret-path').count(), 0);
   });
   await step('a policy is attached to a group, and a user joins it', async () => {
     await page.goto(`${origin}/policies`);
-    await page.getByLabel('Name of the policy').fill('of-holidays');
-    const document = page.getByLabel('Policy as JSON');
+    await page.getByLabel('Policy name').fill('of-holidays');
+    const document = page.getByLabel('Policy JSON');
     await document.fill((await document.inputValue()).replaceAll('BUCKET', 'holidays'));
-    await page.getByRole('button', { name: 'Check and store' }).click();
-    await page.getByText('The policy is there.').waitFor();
+    await page.getByRole('button', { name: 'Save policy' }).click();
+    await page.getByText('Policy created.').waitFor();
     await page.goto(`${origin}/groups`);
-    await page.getByLabel('Name of a new group').fill('friends');
+    await page.getByLabel('Group name').fill('friends');
     await page.getByRole('button', { name: 'Create' }).click();
-    await page.getByLabel('Shared policy').selectOption({ label: 'of-holidays' });
-    await page.getByRole('button', { name: 'Give' }).click();
-    await page.getByText('The policy counts from now on.').waitFor();
+    await page.getByLabel('Managed policy').selectOption({ label: 'of-holidays' });
+    await page.getByRole('button', { name: 'Attach policy' }).click();
+    await page.getByText('Policy attached.').waitFor();
   });
-  const people = {};
+  const users = {};
   await step('users are created, each with a key', async () => {
     for (const [name, role] of [['vera', 'viewer'], ['otto', 'none']]) {
       await page.goto(`${origin}/users`);
-      await page.getByLabel('Name of a new user').fill(name);
-      await page.getByLabel('who').selectOption(role);
+      await page.getByLabel('User name').fill(name);
+      await page.getByLabel('Permissions').selectOption(role);
       await page.getByRole('button', { name: 'Create' }).click();
-      await page.getByRole('button', { name: 'New key' }).click();
+      await page.getByRole('button', { name: 'Create access key' }).click();
       const [key, secret] = await page.locator('main dd code').allInnerTexts();
-      people[name] = await logIn(`${origin}/`, key, secret);
+      users[name] = await logIn(`${origin}/`, key, secret);
     }
   });
   await step('a viewer sees the cluster, and no unauthorized actions', async () => {
-    const vera = people.vera;
+    const vera = users.vera;
     for (const each of ['', 'servers', 'volumes', 'repairs', 'buckets', 'objects?bucket=holidays', 'bucket?name=holidays',
-      'object?bucket=holidays&key=summer/notes.txt', 'users', 'copies', 'events', 'why']) {
-      const answer = await vera.goto(`${origin}/${each}`);
-      assert.equal(answer.status(), 200, each);
+      'object?bucket=holidays&key=summer/notes.txt', 'users', 'replication', 'events', 'diagnostics']) {
+      const response = await vera.goto(`${origin}/${each}`);
+      assert.equal(response.status(), 200, each);
       const offered = await vera.locator('main button:visible, main .menu summary:visible, main .drop:visible').allInnerTexts();
-      assert.deepEqual(offered.filter(text => !['Show', 'Find out', 'Make a link', 'Ask', 'Copy'].includes(text)), [], each);
+      assert.deepEqual(offered.filter(text => !['Search', 'Filter', 'Run checks', 'Create presigned URL', 'Run simulation', 'Copy'].includes(text)), [], each);
     }
   });
   await step('an unprivileged user sees itself, but no buckets of other users', async () => {
-    const menu = await people.otto.locator('header nav a').allInnerTexts();
+    const menu = await users.otto.locator('header nav a').allInnerTexts();
     assert.deepEqual(menu, ['Buckets', 'Users']);
-    assert.equal(await people.otto.getByText('holidays').count(), 0);
-    assert.equal((await people.otto.goto(`${origin}/servers`)).status(), 404);
-    assert.notEqual((await people.otto.goto(`${origin}/objects?bucket=holidays`)).status(), 200);
+    assert.equal(await users.otto.getByText('holidays').count(), 0);
+    assert.equal((await users.otto.goto(`${origin}/servers`)).status(), 404);
+    assert.notEqual((await users.otto.goto(`${origin}/objects?bucket=holidays`)).status(), 200);
   });
   await step('it works behind a proxy path prefix', async () => {
     const proxy = await startProxy(origin, '/kelp/');
     const below = await logIn(proxy.address, server.key, server.secret);
     await below.getByRole('link', { name: 'Buckets' }).click();
-    await below.getByLabel('Name of a new bucket').fill('below-a-path');
+    await below.getByLabel('Bucket name', { exact: true }).fill('below-a-path');
     await below.getByRole('button', { name: 'Create' }).click();
-    await below.getByText('The bucket below-a-path is there.').waitFor();
+    await below.getByText('Bucket below-a-path created.').waitFor();
     assert.ok(below.url().startsWith(proxy.address), below.url());
     await below.getByRole('link', { name: 'Overview' }).click();
-    await below.getByRole('heading', { name: 'All is well' }).waitFor();
+    await below.getByRole('heading', { name: 'Healthy' }).waitFor();
     await below.context().close();
     proxy.stop();
   });
@@ -222,10 +222,10 @@ try {
     const paul = await (await browser.newContext()).newPage();
     await paul.goto(`${origin}/`);
     await paul.getByRole('link', { name: 'Log in with Staff ID' }).click();
-    await paul.getByText('Staff ID cannot be asked now').waitFor();
+    await paul.getByText('Staff ID is unavailable').waitFor();
     await paul.getByLabel('Access key').waitFor();
     const proxy = await startProxy(origin, '/kelp/');
-    const provider = await startProvider(providerPort, [`${origin}/login-back`, `${proxy.address}login-back`]);
+    const provider = await startProvider(providerPort, [`${origin}/login-callback`, `${proxy.address}login-callback`]);
     trust(providerPort, server);
     for (const address of [`${origin}/`, proxy.address]) {
       await paul.goto(address);
@@ -243,10 +243,10 @@ try {
       await paul.getByRole('link', { name: 'summer/' }).waitFor();
     }
     await paul.goto(`${origin}/object?bucket=holidays&key=summer/notes.txt&hours=24`);
-    const link = await paul.getByLabel('The link', { exact: true }).inputValue();
+    const link = await paul.getByLabel('Presigned URL', { exact: true }).inputValue();
     assert.equal(await (await fetch(link)).text(), 'wind from the north\n');
     await paul.getByRole('button', { name: 'Log out' }).click();
-    await paul.getByText('You may still be logged in at Staff ID').waitFor();
+    await paul.getByText('may still be logged in to Staff ID').waitFor();
     await paul.getByRole('link', { name: 'Log in with Staff ID' }).click();
     await paul.getByRole('link', { name: 'paul (Staff ID)' }).waitFor();
     provider.gone.add('paul');
@@ -256,12 +256,12 @@ try {
     provider.stop();
     proxy.stop();
   });
-  await step('a session is ended from elsewhere', async () => {
+  await step('a session is revoked from another browser', async () => {
     const elsewhere = await logIn(`${origin}/`, server.key, server.secret);
     await page.goto(`${origin}/users`);
-    await page.getByRole('link', { name: 'Who is logged in' }).click();
-    await page.getByRole('button', { name: /End the session of admin/ }).first().click();
-    await page.getByText('The session is ended.').waitFor();
+    await page.getByRole('link', { name: 'active console sessions' }).click();
+    await page.getByRole('button', { name: /Revoke session for admin/ }).first().click();
+    await page.getByText('Session revoked.').waitFor();
     await elsewhere.goto(`${origin}/buckets`);
     await elsewhere.getByLabel('Access key').waitFor();
     await elsewhere.context().close();
@@ -269,7 +269,7 @@ try {
   await step('it can be read without JavaScript', async () => {
     const plain = await (await browser.newContext({ storageState: await context.storageState(), javaScriptEnabled: false })).newPage();
     await plain.goto(`${origin}/`);
-    await plain.getByRole('heading', { name: 'All is well' }).waitFor();
+    await plain.getByRole('heading', { name: 'Healthy' }).waitFor();
     for (const name of await plain.locator('header nav a').allInnerTexts()) {
       await plain.getByRole('link', { name, exact: true }).first().click();
       await plain.locator('header [aria-current]', { hasText: name }).waitFor();
@@ -280,31 +280,31 @@ try {
   await step('search and keyboard shortcuts work', async () => {
     await page.goto(`${origin}/`);
     await page.keyboard.press('?');
-    await page.getByRole('dialog').getByText('close menus').waitFor();
+    await page.getByRole('dialog').getByText('Close menus').waitFor();
     await page.keyboard.press('Escape');
     await page.keyboard.press('/');
     await page.keyboard.type('holidays/summer/n');
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: 'notes.txt' }).waitFor();
   });
-  let refused;
+  let rejected;
   await step('a denied request is explained by its id', async () => {
-    refused = (await fetch(`${server.s3}/holidays/x`, { method: 'PUT', body: 'x' })).headers.get('x-amz-request-id');
-    await page.goto(`${origin}/why?where=${refused}`);
-    await reloadUntil(page, 'was refused: AccessDenied');
+    rejected = (await fetch(`${server.s3}/holidays/x`, { method: 'PUT', body: 'x' })).headers.get('x-amz-request-id');
+    await page.goto(`${origin}/diagnostics?target=${rejected}`);
+    await reloadUntil(page, 'was rejected: AccessDenied');
   });
   await step('a replication job is paused and resumed', async () => {
-    await page.goto(`${origin}/copies`);
+    await page.goto(`${origin}/replication`);
     await reloadUntil(page, 'Pause');
     await page.getByRole('button', { name: 'Pause' }).click();
-    await page.getByText('Its process does that within seconds.').waitFor();
-    await reloadUntil(page, 'Go on');
-    await page.getByRole('button', { name: 'Go on' }).click();
-    await page.getByText('Its process does that within seconds.').waitFor();
+    await page.getByText('will apply it within a few seconds').waitFor();
+    await reloadUntil(page, 'Resume');
+    await page.getByRole('button', { name: 'Resume' }).click();
+    await page.getByText('will apply it within a few seconds').waitFor();
     await reloadUntil(page, 'Pause');
   });
   await step('a path that cannot be replicated is skipped until it changes', async () => {
-    // A directory on a disk can only have one of the two.
+    // A local file system cannot hold a file and a directory with the same name.
     const folder = join(mkdtempSync(join(tmpdir(), 'kelp-clash-')), 'clash');
     mkdirSync(folder);
     writeFileSync(join(folder, 'below.txt'), 'below');
@@ -314,45 +314,45 @@ try {
     await page.locator('input[type="file"]:not([webkitdirectory])').setInputFiles(
       { name: 'clash', mimeType: 'text/plain', buffer: Buffer.from('of the same name') });
     await page.getByRole('link', { name: 'clash', exact: true }).waitFor({ timeout: 120_000 });
-    await page.goto(`${origin}/copies`);
+    await page.goto(`${origin}/replication`);
     await reloadUntil(page, 'Failed paths');
     await page.getByText('Failed paths').click();
     await page.locator('details[open]').getByText('/buckets/holidays/clash').waitFor();
-    await page.screenshot({ path: join(pictures, 'failed-paths.png') });
-    const skip = page.getByRole('button', { name: 'Skip it until it changes' });
+    await page.screenshot({ path: join(screenshots, 'failed-paths.png') });
+    const skip = page.getByRole('button', { name: 'Skip until next change' });
     assert.ok(await skip.evaluate(button => button.getBoundingClientRect().right < document.querySelector('main').getBoundingClientRect().right
-      && button.closest('.wide').scrollWidth <= button.closest('.wide').clientWidth), 'the button can be seen without scrolling');
+      && button.closest('.table-scroll').scrollWidth <= button.closest('.table-scroll').clientWidth), 'the button can be seen without scrolling');
     await skip.click();
-    await page.getByText('Its process does that within seconds.').waitFor();
+    await page.getByText('will apply it within a few seconds').waitFor();
     for (let tries = 0; await page.getByText('Failed paths').count(); tries++) {
-      assert.ok(tries < 60, 'the path is still there');
+      assert.ok(tries < 60, 'the failed path is still listed');
       await page.waitForTimeout(1000);
       await page.reload();
     }
   });
-  await step('a rule that makes a folder read-only is found, and lifted', async () => {
+  await step('a rule that makes a folder read-only is diagnosed and removed', async () => {
     await server.shell('fs.configure -locationPrefix=/buckets/holidays/shut/ -readOnly=true -apply');
-    await page.goto(`${origin}/why?where=holidays/shut/new.txt`);
-    await page.getByRole('heading', { name: 'Because the rule for /buckets/holidays/shut/ is read-only' }).waitFor();
-    await page.screenshot({ path: join(pictures, 'read-only-rule.png') });
-    await page.getByRole('button', { name: 'Allow changes there' }).click();
+    await page.goto(`${origin}/diagnostics?target=holidays/shut/new.txt`);
+    await page.getByRole('heading', { name: 'Write blocked: a path rule makes /buckets/holidays/shut/ read-only' }).waitFor();
+    await page.screenshot({ path: join(screenshots, 'read-only-rule.png') });
+    await page.getByRole('button', { name: 'Make path writable' }).click();
     await page.waitForLoadState();
-    await page.screenshot({ path: join(pictures, 'read-only-lifted.png') });
-    await page.goto(`${origin}/why?where=holidays/shut/new.txt`);
-    await reloadUntil(page, 'no rule is read-only');
+    await page.screenshot({ path: join(screenshots, 'read-only-removed.png') });
+    await page.goto(`${origin}/diagnostics?target=holidays/shut/new.txt`);
+    await reloadUntil(page, 'no read-only rule applies');
   });
   await step('no axe-core violations, overflow or script errors on any page', async () => {
-    await (await looker(browser, { cookies: [], origins: [] }, origin, pictures, problems))('login', 'login');
-    const look = await looker(browser, await context.storageState(), origin, pictures, problems);
+    await (await looker(browser, { cookies: [], origins: [] }, origin, screenshots, problems))('login', 'login');
+    const look = await looker(browser, await context.storageState(), origin, screenshots, problems);
     await page.goto(`${origin}/servers`);
     const flags = await page.locator('main a[href^="flags?"]').first().getAttribute('href');
     for (const [name, address] of Object.entries({
-      overview: '', servers: 'servers', flags, volumes: 'volumes', coded: 'volumes?state=CODED', repairs: 'repairs', buckets: 'buckets',
+      overview: '', servers: 'servers', flags, volumes: 'volumes', 'erasure-coded': 'volumes?state=ERASURE_CODED', repairs: 'repairs', buckets: 'buckets',
       objects: 'objects?bucket=holidays', object: 'object?bucket=holidays&key=summer/notes.txt&hours=24',
       settings: 'bucket?name=holidays&days=1', users: 'users', sessions: 'sessions', user: 'user?name=vera&bucket=holidays', groups: 'groups',
       group: 'group?name=friends', policies: 'policies', policy: 'policy?arn=arn:aws:iam::000000000000:policy/of-holidays',
-      'own-policy': 'own-policy?kind=User&holder=vera&policy=cluster', copies: 'copies', events: 'events', why: 'why?where=holidays&user=otto',
-      refused: `why?where=${refused}`, search: 'search?text=h',
+      'inline-policy': 'inline-policy?kind=User&principal=vera&policy=cluster', replication: 'replication', events: 'events', diagnostics: 'diagnostics?target=holidays&user=otto',
+      rejected: `diagnostics?target=${rejected}`, search: 'search?q=h',
     })) await look(address, name);
     assert.deepEqual(problems, []);
   });
@@ -362,11 +362,11 @@ try {
     await page.getByLabel('Access key').fill(server.key);
     await page.getByLabel('Secret key').fill('wrong');
     await page.getByRole('button', { name: 'Log in' }).click();
-    await page.getByText('This key is not known').waitFor();
+    await page.getByText('Invalid access key or secret key').waitFor();
     await page.goto(`${origin}/buckets`);
     await page.getByLabel('Access key').waitFor();
   });
-  console.log(`${steps} steps passed; pictures are in ${pictures}`);
+  console.log(`${steps} steps passed; screenshots are in ${screenshots}`);
 } finally {
   await browser.close();
   hook.stop();

@@ -40,7 +40,7 @@ final class Console implements BlockingHandler {
      */
     record Rules(TrustedProxies proxies, String prefix, boolean isReadOnly) {}
 
-    /** Records user changes in the audit log. */
+    /** Records changes made by users in the audit log. */
     @FunctionalInterface
     interface AuditLog {
         /**

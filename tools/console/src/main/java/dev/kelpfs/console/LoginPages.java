@@ -82,7 +82,7 @@ final class LoginPages implements ProviderPages.Outcome {
 
     Response respond(String path, Request request) throws IOException {
         if (path.equals(PATH)) return login(request);
-        // Clients that merely probe the URL must not consume its code.
+        // A HEAD request, e.g. from a link scanner, must not consume the authorization code.
         if (!request.method().name().equals("GET"))
             throw new HttpException(405, "method not allowed: expected GET, got " + request.method());
         return path.equals(ProviderPages.AUTHORIZE_PATH)
@@ -97,7 +97,7 @@ final class LoginPages implements ProviderPages.Outcome {
                     ? form(
                             200,
                             "",
-                            providers.afterLogout(request.parameter("left").orElse("")))
+                            providers.afterLogout(request.parameter("logout").orElse("")))
                     : linkForm(link);
         byte[] body = new BodyInputStream(request.body()).readNBytes(MAX_FORM_BYTES);
         Query form = Query.parse(new String(body, UTF_8));
@@ -153,7 +153,7 @@ final class LoginPages implements ProviderPages.Outcome {
         try {
             sessions.end(session.id());
             response = PageContext.redirect(PageLinks.to(
-                    PATH, "left", session.isFederated() ? session.stored().loginMethod() : ""));
+                    PATH, "logout", session.isFederated() ? session.stored().loginMethod() : ""));
         } catch (IOException e) {
             response = reject(
                     503,
@@ -183,9 +183,9 @@ final class LoginPages implements ProviderPages.Outcome {
                 <p class="problem" role="alert">{}</p>
                 <label>Access key <input name="key" autocomplete="username" required autofocus spellcheck="false"></label>
                 <label>Secret key <input name="secret" type="password" autocomplete="current-password" required></label>
-                <button class="main">Log in</button>
+                <button class="primary">Log in</button>
                 </form>
-                <p class="quiet">Use your S3 credentials. The initial access key was printed at server startup; manage others under
+                <p class="muted">Use your S3 credentials. The initial access key was printed at server startup; manage others under
                 Users.</p>
                 {}
                 """, note, problem, providers.links()));
@@ -197,9 +197,9 @@ final class LoginPages implements ProviderPages.Outcome {
      */
     private static Response linkForm(String token) {
         return PageLayout.small(200, "Welcome", Html.of("""
-                <form method="post" action="login" class="stack" data-send="now">
+                <form method="post" action="login" class="stack" data-auto-submit>
                 <input type="hidden" name="link" value="{}">
-                <button class="main">Open the console</button>
+                <button class="primary">Open the console</button>
                 </form>
                 """, token));
     }

@@ -45,7 +45,7 @@ final class SearchPage {
     }
 
     private Response show(PageContext context) throws IOException {
-        String text = context.parameter("text").strip();
+        String text = context.parameter("q").strip();
         List<Hit> hits = text.isEmpty() ? List.of() : find(context, text);
         if (hits.size() == 1) return PageContext.redirect(hits.getFirst().address);
         return context.show(
@@ -56,10 +56,10 @@ final class SearchPage {
                                 "<p class=\"empty\">No results. Search by bucket, bucket/object, user, server, volume ID,"
                                         + " or the ID of a rejected request.</p>")
                         : Html.of(
-                                "<ul class=\"hits\">{}</ul>",
+                                "<ul class=\"results\">{}</ul>",
                                 Html.join(hits.stream()
                                         .map(hit -> Html.of(
-                                                "<li><a href=\"{}\">{}</a> <span class=\"quiet\">{}</span>",
+                                                "<li><a href=\"{}\">{}</a> <span class=\"muted\">{}</span>",
                                                 hit.address,
                                                 hit.name,
                                                 hit.type)))));
@@ -69,7 +69,7 @@ final class SearchPage {
         List<Hit> hits = new ArrayList<>();
         if (context.session().may(Permission.READ)) {
             if (RejectedRequest.isId(text))
-                hits.add(new Hit("rejected request", text, PageLinks.to("why", "where", text)));
+                hits.add(new Hit("rejected request", text, PageLinks.to("diagnostics", "target", text)));
             cluster.view()
                     .topology()
                     .nodes()

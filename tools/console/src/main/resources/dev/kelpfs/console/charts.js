@@ -1,4 +1,4 @@
-// Draws the charts of a page with uPlot, in the colours of the page.
+// Draws the page's charts with uPlot, using the theme colors.
 let library;
 const drawn = new Map();
 
@@ -20,14 +20,14 @@ const numbers = text => text.split(',').map(value => value === '' ? null : Numbe
 
 export async function draw(root) {
   const uPlot = await load();
-  for (const [place, chart] of drawn) {
-    if (!place.isConnected) { chart.destroy(); drawn.delete(place); }
+  for (const [container, chart] of drawn) {
+    if (!container.isConnected) { chart.destroy(); drawn.delete(container); }
   }
-  for (const place of root.querySelectorAll('.plot')) {
-    if (drawn.has(place)) continue;
+  for (const container of root.querySelectorAll('.plot')) {
+    if (drawn.has(container)) continue;
     const style = getComputedStyle(document.body);
-    const colour = name => {
-      // light-dark() is resolved only where it is used.
+    const color = name => {
+      // light-dark() resolves only when applied to an element, so read the color from a temporary one.
       const probe = document.createElement('i');
       probe.style.color = `var(${name})`;
       document.body.append(probe);
@@ -35,35 +35,35 @@ export async function draw(root) {
       probe.remove();
       return value;
     };
-    const [quiet, grid] = [colour('--quiet'), colour('--line')];
-    const colours = [colour('--accent'), colour('--fair'), colour('--bad')];
-    const names = place.dataset.names.split(',');
-    const times = numbers(place.dataset.times);
+    const [muted, grid] = [color('--muted'), color('--line')];
+    const colors = [color('--accent'), color('--warning'), color('--bad')];
+    const names = container.dataset.names.split(',');
+    const times = numbers(container.dataset.times);
     const clock = times.at(-1) - times[0] < 600 ? 'medium' : 'short';
-    const axis = { stroke: quiet, grid: { stroke: grid, width: 1 }, ticks: { show: false }, font: `12px ${style.fontFamily}` };
-    const size = () => ({ width: Math.max(200, place.clientWidth), height: 180 });
+    const axis = { stroke: muted, grid: { stroke: grid, width: 1 }, ticks: { show: false }, font: `12px ${style.fontFamily}` };
+    const size = () => ({ width: Math.max(200, container.clientWidth), height: 180 });
     const chart = new uPlot({
       ...size(),
       // Leave space for the last time label.
       padding: [8, 36, 0, 0],
       cursor: { y: false, points: { size: 6 } },
       scales: { y: { range: (plot, low, high) => [0, Math.max(1, high * 1.1)] } },
-      axes: [{ ...axis, space: 90, size: 30, values: (plot, marks) => marks.map(mark => new Date(mark * 1000).toLocaleTimeString(undefined, { timeStyle: clock })) },
+      axes: [{ ...axis, space: 90, size: 30, values: (plot, ticks) => ticks.map(tick => new Date(tick * 1000).toLocaleTimeString(undefined, { timeStyle: clock })) },
         { ...axis, size: 46 }],
       series: [{ label: 'time', value: (plot, at) => at == null ? '–' : new Date(at * 1000).toLocaleTimeString() },
         ...names.map((name, index) => ({
-          label: name, stroke: colours[index], width: 2, points: { show: false }, fill: index === 0 ? `color-mix(in srgb, ${colours[0]} 12%, transparent)` : undefined,
+          label: name, stroke: colors[index], width: 2, points: { show: false }, fill: index === 0 ? `color-mix(in srgb, ${colors[0]} 12%, transparent)` : undefined,
           value: (plot, value) => value == null ? '–' : value.toLocaleString(undefined, { maximumFractionDigits: 1 }),
         }))],
-    }, [times, ...names.map((name, index) => numbers(place.dataset[`line${index}`]))], place);
-    drawn.set(place, chart);
-    new ResizeObserver(() => { if (place.isConnected) chart.setSize(size()); }).observe(place);
+    }, [times, ...names.map((name, index) => numbers(container.dataset[`line${index}`]))], container);
+    drawn.set(container, chart);
+    new ResizeObserver(() => { if (container.isConnected) chart.setSize(size()); }).observe(container);
   }
 }
 
 /** The canvas does not pick up theme changes automatically. */
 export function redraw() {
-  for (const [place, chart] of drawn) { chart.destroy(); drawn.delete(place); }
+  for (const [container, chart] of drawn) { chart.destroy(); drawn.delete(container); }
   draw(document);
 }
 

@@ -1,14 +1,14 @@
 // Progressive enhancement: local times, a refresh every 10 s, delete confirmations, charts and uploads.
-const clock = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
-const full = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
+const timeFormat = new Intl.DateTimeFormat(undefined, { timeStyle: 'medium' });
+const dateTimeFormat = new Intl.DateTimeFormat(undefined, { dateStyle: 'medium', timeStyle: 'short' });
 const REFRESH_MS = 10_000;
 
-function improve(root) {
+function enhance(root) {
   for (const time of root.querySelectorAll('time')) {
-    const moment = new Date(time.dateTime);
-    time.textContent = (time.dataset.form === 'time' ? clock : full).format(moment);
+    const date = new Date(time.dateTime);
+    time.textContent = (time.dataset.format === 'time' ? timeFormat : dateTimeFormat).format(date);
   }
-  for (const copy of root.querySelectorAll('[data-copies]')) {
+  for (const copy of root.querySelectorAll('[data-copy-button]')) {
     copy.hidden = false;
     copy.addEventListener('click', async () => {
       const text = copy.parentElement.querySelector('[data-copy]');
@@ -16,44 +16,44 @@ function improve(root) {
       // The clipboard API is only available over HTTPS or on localhost.
       if (navigator.clipboard) await navigator.clipboard.writeText(text.value);
       else document.execCommand('copy');
-      say('Copied.');
+      showNotice('Copied to clipboard.');
     });
   }
   if (root.querySelector('.plot')) import('./charts.js').then(charts => charts.draw(root));
 }
 
-export function say(text) {
+export function showNotice(text) {
   document.getElementById('notice').textContent = text;
 }
 
 /** Reloads the main part of the page from the server. */
 export async function refresh() {
-  const asked = location.href;
+  const url = location.href;
   let page;
   try {
-    const answer = await fetch(asked, { headers: { 'Accept': 'text/html' } });
-    if (answer.redirected) return location.reload();
-    page = new DOMParser().parseFromString(await answer.text(), 'text/html');
+    const response = await fetch(url, { headers: { 'Accept': 'text/html' } });
+    if (response.redirected) return location.reload();
+    page = new DOMParser().parseFromString(await response.text(), 'text/html');
   } catch {
-    // Keep the stale values, greyed out.
+    // Keep the stale values, grayed out.
     document.body.classList.add('stale');
     return;
   }
   document.body.classList.remove('stale');
   const next = page.getElementById('main');
-  if (!next || location.href !== asked) return;
+  if (!next || location.href !== url) return;
   const open = [...document.querySelectorAll('main details')].map(each => each.open);
   const uploads = document.querySelector('.drop');
   document.getElementById('main').replaceWith(document.adoptNode(next));
   document.querySelectorAll('main details').forEach((each, index) => { each.open = open[index] ?? false; });
-  // Running uploads continue in the old list.
+  // Keep the existing upload area so that uploads in progress are not lost.
   if (uploads) next.querySelector('.drop')?.replaceWith(uploads);
   const asOf = page.getElementById('as-of');
   if (asOf) document.getElementById('as-of').replaceWith(asOf);
-  improve(document);
+  enhance(document);
 }
 
-/** Never refresh while the user is typing, selecting text or has a menu open. */
+/** Returns whether to skip the refresh: the tab is hidden, or the user is typing, selecting or using a menu. */
 function isBusy() {
   const main = document.getElementById('main');
   return document.hidden || main.contains(document.activeElement) && document.activeElement !== main
@@ -72,39 +72,39 @@ document.addEventListener('keydown', event => {
     const search = document.querySelector('input[type="search"]');
     if (search) { search.focus(); event.preventDefault(); }
   }
-  if (event.key === '?') showKeys();
+  if (event.key === '?') showShortcuts();
 });
 
-function showKeys() {
-  const keys = document.querySelector('dialog') ?? document.createElement('dialog');
-  keys.className = 'keys';
-  keys.innerHTML = `<h2>Keyboard shortcuts</h2><dl class="facts"><dt><kbd>/</kbd><dd>search<dt><kbd>Esc</kbd><dd>close menus<dt><kbd>?</kbd><dd>this list</dl>
-    <form method="dialog"><button class="main">Close</button></form>`;
-  document.body.append(keys);
-  if (!keys.open) keys.showModal();
+function showShortcuts() {
+  const dialog = document.querySelector('dialog') ?? document.createElement('dialog');
+  dialog.className = 'shortcuts';
+  dialog.innerHTML = `<h2>Keyboard shortcuts</h2><dl class="properties"><dt><kbd>/</kbd><dd>Search<dt><kbd>Esc</kbd><dd>Close menus<dt><kbd>?</kbd><dd>Show keyboard shortcuts</dl>
+    <form method="dialog"><button class="primary">Close</button></form>`;
+  document.body.append(dialog);
+  if (!dialog.open) dialog.showModal();
 }
 
-const colours = document.querySelector('[data-theme-switch]');
-if (colours) {
+const themeSwitch = document.querySelector('[data-theme-switch]');
+if (themeSwitch) {
   const isDark = () => (document.documentElement.dataset.theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light')) === 'dark';
-  const name = () => { colours.textContent = isDark() ? 'Light' : 'Dark'; };
-  name();
-  colours.hidden = false;
-  colours.addEventListener('click', () => {
+  const updateLabel = () => { themeSwitch.textContent = isDark() ? 'Light' : 'Dark'; };
+  updateLabel();
+  themeSwitch.hidden = false;
+  themeSwitch.addEventListener('click', () => {
     const next = isDark() ? 'light' : 'dark';
     document.documentElement.dataset.theme = next;
     localStorage.setItem('kelp-theme', next);
-    name();
+    updateLabel();
     if (document.querySelector('.plot')) import('./charts.js').then(charts => charts.redraw());
   });
 }
 
-improve(document);
-// On a phone the menu is one line that scrolls.
+enhance(document);
+// On narrow screens the menu scrolls horizontally; keep the current item visible.
 document.querySelector('header [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
 const drop = document.querySelector('.drop');
 if (drop) import('./uploads.js').then(uploads => uploads.start(drop));
-document.querySelector('form[data-send="now"]')?.requestSubmit();
+document.querySelector('form[data-auto-submit]')?.requestSubmit();
 if (document.getElementById('as-of')) {
   setInterval(() => { if (!isBusy()) refresh(); }, REFRESH_MS);
 }

@@ -1,15 +1,15 @@
 // Uploads dropped or selected files and folders. Large files are sent in parts, and interrupted uploads resume.
-import { refresh, say } from './console.js';
+import { refresh, showNotice } from './console.js';
 
-const PART = 16 * 1024 * 1024;
-const AT_ONCE = 3;
-const TRIES = 4;
+const PART_BYTES = 16 * 1024 * 1024;
+const MAX_CONCURRENT_UPLOADS = 3;
+const MAX_ATTEMPTS = 4;
 
 export function start(drop) {
   drop.hidden = false;
   const list = drop.querySelector('.uploads');
   const { upload: bucket, prefix } = drop.dataset;
-  const waiting = [];
+  const queue = [];
   let running = 0;
   let failures = 0;
   let done = 0;
@@ -22,15 +22,15 @@ export function start(drop) {
       const progress = document.createElement('progress');
       progress.max = file.size || 1;
       progress.value = 0;
-      progress.setAttribute('aria-label', `${path} uploaded`);
-      const stop = document.createElement('button');
-      stop.type = 'button';
-      stop.textContent = 'Stop';
-      stop.setAttribute('aria-label', `Stop ${path}`);
-      row.append(name, progress, stop);
+      progress.setAttribute('aria-label', `Upload progress for ${path}`);
+      const cancel = document.createElement('button');
+      cancel.type = 'button';
+      cancel.textContent = 'Cancel';
+      cancel.setAttribute('aria-label', `Cancel upload of ${path}`);
+      row.append(name, progress, cancel);
       const job = { key: prefix + path, file, row, progress, abort: new AbortController() };
-      stop.addEventListener('click', () => { job.abort.abort(); row.remove(); });
-      waiting.push(job);
+      cancel.addEventListener('click', () => { job.abort.abort(); row.remove(); });
+      queue.push(job);
       // Thousands of rows would slow the page down; the rest appear as these finish.
       if (list.children.length < 50) list.append(row);
     }
@@ -38,14 +38,14 @@ export function start(drop) {
   }
 
   function next() {
-    while (running < AT_ONCE && waiting.length) {
-      const job = waiting.shift();
+    while (running < MAX_CONCURRENT_UPLOADS && queue.length) {
+      const job = queue.shift();
       if (job.abort.signal.aborted) continue;
       if (!job.row.isConnected) list.append(job.row);
       running++;
       send(bucket, job).then(() => { job.row.remove(); done++; }, failure => failed(job, failure)).finally(() => {
         running--;
-        if (running || waiting.length) next();
+        if (running || queue.length) next();
         else finished();
       });
     }
@@ -57,15 +57,15 @@ export function start(drop) {
     const reason = document.createElement('span');
     reason.className = 'failed';
     reason.textContent = `${job.key.slice(prefix.length)}: ${failure.message}`;
-    const again = document.createElement('button');
-    again.type = 'button';
-    again.textContent = 'Try again';
-    again.addEventListener('click', () => { job.row.remove(); add([[job.key.slice(prefix.length), job.file]]); });
-    job.row.replaceChildren(reason, again);
+    const retry = document.createElement('button');
+    retry.type = 'button';
+    retry.textContent = 'Retry';
+    retry.addEventListener('click', () => { job.row.remove(); add([[job.key.slice(prefix.length), job.file]]); });
+    job.row.replaceChildren(reason, retry);
   }
 
   function finished() {
-    say(failures ? `${done} uploaded, ${failures} failed.` : `${done} ${done === 1 ? 'file' : 'files'} uploaded.`);
+    showNotice(`${done} ${done === 1 ? 'file' : 'files'} uploaded${failures ? `, ${failures} failed` : ''}.`);
     done = failures = 0;
     refresh();
   }
@@ -94,68 +94,68 @@ export function start(drop) {
   addEventListener('beforeunload', event => { if (running) event.preventDefault(); });
 }
 
-/** The files of a dropped folder, with their paths. */
+/** Returns the files in a dropped folder, recursively, with their paths. */
 async function read(entry, path) {
   if (entry.isFile) return [[path + entry.name, await new Promise((file, failed) => entry.file(file, failed))]];
   const reader = entry.createReader();
   const all = [];
   while (true) {
     // A reader returns at most 100 entries per call.
-    const some = await new Promise((entries, failed) => reader.readEntries(entries, failed));
-    if (!some.length) return all;
-    for (const each of some) all.push(...await read(each, `${path}${entry.name}/`));
+    const batch = await new Promise((entries, failed) => reader.readEntries(entries, failed));
+    if (!batch.length) return all;
+    for (const each of batch) all.push(...await read(each, `${path}${entry.name}/`));
   }
 }
 
 async function send(bucket, job) {
-  const address = (step, more = {}) => `upload?${new URLSearchParams({ step, bucket, key: job.key, ...more })}`;
-  if (job.file.size <= PART) return post(address('whole'), job.file, job, 0);
+  const url = (step, parameters = {}) => `upload?${new URLSearchParams({ step, bucket, key: job.key, ...parameters })}`;
+  if (job.file.size <= PART_BYTES) return post(url('put'), job.file, job, 0);
   const id = `upload ${bucket}/${job.key} ${job.file.size} ${job.file.lastModified}`;
   let upload = localStorage.getItem(id);
-  const there = new Set();
+  const uploadedParts = new Set();
   if (upload) {
     try {
-      const known = await (await ask(address('parts', { upload }))).json();
-      known.numbers.split(',').filter(Boolean).forEach(number => there.add(Number(number)));
+      const listing = await (await fetchOrThrow(url('parts', { upload }))).json();
+      listing.numbers.split(',').filter(Boolean).forEach(number => uploadedParts.add(Number(number)));
     } catch {
       upload = null;
     }
   }
   if (!upload) {
-    upload = (await (await ask(address('start'), { method: 'POST', headers: { 'Content-Type': job.file.type || 'application/octet-stream' } })).json()).upload;
+    upload = (await (await fetchOrThrow(url('create'), { method: 'POST', headers: { 'Content-Type': job.file.type || 'application/octet-stream' } })).json()).upload;
     localStorage.setItem(id, upload);
   }
-  const parts = Math.ceil(job.file.size / PART);
+  const parts = Math.ceil(job.file.size / PART_BYTES);
   for (let number = 1; number <= parts; number++) {
-    const from = (number - 1) * PART;
-    if (!there.has(number)) await post(address('part', { upload, number }), job.file.slice(from, from + PART), job, from);
+    const from = (number - 1) * PART_BYTES;
+    if (!uploadedParts.has(number)) await post(url('part', { upload, number }), job.file.slice(from, from + PART_BYTES), job, from);
   }
-  await ask(address('end', { upload, number: parts }), { method: 'POST' });
+  await fetchOrThrow(url('complete', { upload, number: parts }), { method: 'POST' });
   localStorage.removeItem(id);
 }
 
-async function ask(address, options = {}) {
-  const answer = await fetch(address, { ...options, headers: { 'X-Requested-With': 'console', ...options.headers } });
-  if (answer.ok) return answer;
-  throw new Error((await answer.text()).trim() || `status ${answer.status}`);
+async function fetchOrThrow(url, options = {}) {
+  const response = await fetch(url, { ...options, headers: { 'X-Requested-With': 'console', ...options.headers } });
+  if (response.ok) return response;
+  throw new Error((await response.text()).trim() || `status ${response.status}`);
 }
 
 /** Sends one part, retrying after a delay if the connection drops. fetch() does not report upload progress. */
-async function post(address, piece, job, from) {
+async function post(url, body, job, from) {
   for (let attempt = 1; ; attempt++) {
     try {
-      return await once(address, piece, job, from);
+      return await postOnce(url, body, job, from);
     } catch (failure) {
-      if (failure.isFinal || attempt === TRIES || job.abort.signal.aborted) throw failure;
+      if (failure.isFinal || attempt === MAX_ATTEMPTS || job.abort.signal.aborted) throw failure;
       await new Promise(resolve => setTimeout(resolve, 1000 * 2 ** attempt));
     }
   }
 }
 
-function once(address, piece, job, from) {
+function postOnce(url, body, job, from) {
   return new Promise((done, failed) => {
     const request = new XMLHttpRequest();
-    request.open('POST', address);
+    request.open('POST', url);
     request.setRequestHeader('X-Requested-With', 'console');
     request.setRequestHeader('Content-Type', job.file.type || 'application/octet-stream');
     request.upload.onprogress = event => { job.progress.value = from + event.loaded; };
@@ -166,7 +166,7 @@ function once(address, piece, job, from) {
       failed(failure);
     };
     request.onerror = () => failed(new Error('connection lost'));
-    job.abort.signal.addEventListener('abort', () => { request.abort(); failed(new Error('stopped')); });
-    request.send(piece);
+    job.abort.signal.addEventListener('abort', () => { request.abort(); failed(new Error('canceled')); });
+    request.send(body);
   });
 }

@@ -124,6 +124,8 @@ class ConsoleIT {
             assertThat(browser.open("events").body())
                     .contains("bucket own-page created")
                     .doesNotContain("foreign");
+            assertThat(browser.open("events.jsonl").body())
+                    .contains("\"user\":\"admin\"", "\"action\":\"bucket own-page created\"");
         }
     }
 
@@ -184,7 +186,7 @@ class ConsoleIT {
                     .doesNotContain("Delete user");
             assertThat(ben.open("objects?bucket=commons").statusCode()).isEqualTo(403);
             assertThat(administrator
-                            .open("why?where=commons&user=222222222222:ben")
+                            .open("diagnostics?target=commons&user=222222222222:ben")
                             .body())
                     .contains("Write blocked: the bucket belongs to another account, and its policy does not allow"
                             + " 222222222222:ben to write");
@@ -196,7 +198,7 @@ class ConsoleIT {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.send("bucket-create", "name", "pages");
             for (String site : List.of("https://a.example", "https://b.example")) {
-                browser.send("bucket-cors", "bucket", "pages", "origins", site, "may", "read");
+                browser.send("bucket-cors", "bucket", "pages", "origins", site, "access", "read");
             }
             Matcher first = Pattern.compile("name=\"rule\" value=\"(-?[0-9]+)\"")
                     .matcher(browser.open("bucket?name=pages").body());
@@ -214,7 +216,7 @@ class ConsoleIT {
     void copyAndMoveNeverOverwrite() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.send("bucket-create", "name", "moves");
-            for (String key : List.of("a", "b")) browser.send("upload?step=whole&bucket=moves&key=" + key, "x", key);
+            for (String key : List.of("a", "b")) browser.send("upload?step=put&bucket=moves&key=" + key, "x", key);
             String[] form = {"bucket", "moves", "key", "a", "do", "move", "to", "moves/b"};
             HttpResponse<String> rejected = browser.send("object-copy", form);
             assertThat(rejected.statusCode()).as(rejected.body()).isEqualTo(409);
@@ -244,11 +246,11 @@ class ConsoleIT {
             assertThat(policy).contains(arn);
             administrator.send("group-create", "name", "sharers");
             assertThat(administrator
-                            .send("policy-give", "kind", "Group", "holder", "sharers", "policy", arn)
+                            .send("policy-attach", "kind", "Group", "principal", "sharers", "policy", arn)
                             .body())
                     .contains("shared-all");
             assertThat(administrator
-                            .send("group-join", "group", "sharers", "user", "gina")
+                            .send("group-add-user", "group", "sharers", "user", "gina")
                             .body())
                     .contains("User gina added to group sharers");
             Await.until(
@@ -257,12 +259,12 @@ class ConsoleIT {
                     () -> gina.open("objects?bucket=shared").statusCode() == 200);
             for (int version = 0; version < 6; version++) {
                 assertThat(administrator
-                                .send("policy-store", "arn", arn, "document", document.formatted(version))
+                                .send("policy-save", "arn", arn, "document", document.formatted(version))
                                 .body())
                         .contains("Policy updated", "shared" + version + "&quot;", "group sharers");
             }
             assertThat(administrator
-                            .send("policy-store", "arn", arn, "document", "{")
+                            .send("policy-save", "arn", arn, "document", "{")
                             .statusCode())
                     .isEqualTo(400);
             assertThat(new IamFiles(new LocalFileTree(cluster.files), InstantSource.system())
@@ -276,10 +278,10 @@ class ConsoleIT {
                     .isEqualTo(409);
             assertThat(administrator
                             .send(
-                                    "own-policy-store",
+                                    "inline-policy-save",
                                     "kind",
                                     "User",
-                                    "holder",
+                                    "principal",
                                     "gina",
                                     "policy",
                                     "own",
@@ -288,7 +290,7 @@ class ConsoleIT {
                             .body())
                     .contains("<td>Inline<td>");
             assertThat(administrator
-                            .open("own-policy?kind=User&holder=gina&policy=own")
+                            .open("inline-policy?kind=User&principal=gina&policy=own")
                             .body())
                     .contains("shared-not");
             assertThat(administrator.send("group-delete", "name", "sharers").body())
@@ -298,10 +300,10 @@ class ConsoleIT {
                     .contains("<h1>Users")
                     .doesNotContain(">gina<");
             assertThat(gina.send(
-                                    "policy-give",
+                                    "policy-attach",
                                     "kind",
                                     "User",
-                                    "holder",
+                                    "principal",
                                     "gina",
                                     "policy",
                                     "arn:aws:iam::aws:policy/AdministratorAccess")
@@ -315,16 +317,16 @@ class ConsoleIT {
         try (Browser administrator = loggedIn(cluster.firstKey);
                 Browser olga = loggedIn(user(administrator, "olga", "writer"))) {
             administrator.send("bucket-create", "name", "kept");
-            administrator.send("upload?step=whole&bucket=kept&key=a.txt", "x", "y");
+            administrator.send("upload?step=put&bucket=kept&key=a.txt", "x", "y");
             administrator.send("bucket-policy", "bucket", "kept", "policy", """
                     {"Version": "2012-10-17", "Statement": [{"Effect": "Deny", "Principal": {"AWS": "*"}, "Action": "s3:DeleteBucket",
                     "Resource": "arn:aws:s3:::kept"}]}""");
-            assertThat(olga.send("bucket-delete", "name", "kept", "typed", "kept")
+            assertThat(olga.send("bucket-delete", "name", "kept", "confirmation", "kept")
                             .statusCode())
                     .isEqualTo(403);
             assertThat(olga.open("objects?bucket=kept").body()).contains("a.txt");
             administrator.send("bucket-policy", "bucket", "kept", "policy", "");
-            assertThat(olga.send("bucket-delete", "name", "kept", "typed", "kept")
+            assertThat(olga.send("bucket-delete", "name", "kept", "confirmation", "kept")
                             .body())
                     .contains("Bucket kept deleted");
         }
@@ -336,7 +338,10 @@ class ConsoleIT {
             AccessKey key = user(administrator, "nora", "writer");
             try (Browser nora = loggedIn(key)) {
                 assertThat(nora.open("buckets").body()).contains("<h1>Buckets");
-                administrator.send("key-change", "user", "nora", "key", key.id(), "to", "Inactive");
+                assertThat(administrator
+                                .send("key-change", "user", "nora", "key", key.id(), "to", "Inactive")
+                                .body())
+                        .contains("Access key deactivated.");
                 Await.until(
                         "the session ends",
                         Await.MAX_TIMEOUT,
@@ -364,7 +369,7 @@ class ConsoleIT {
                 assertThat(desk.openAs(ids.getFirst(), "buckets").body())
                         .as("the id stored in the filer is not a valid cookie")
                         .contains("<h1>Log in");
-                assertThat(desk.send("session-end", "id", ids.getFirst()).body())
+                assertThat(desk.send("session-revoke", "id", ids.getFirst()).body())
                         .contains("Session revoked");
                 assertThat(phone.open(otherConsoleUrl).body()).contains("<h1>Log in");
                 assertThat(phone.open("buckets").body()).contains("<h1>Log in");
@@ -372,7 +377,7 @@ class ConsoleIT {
                     String saraPrefix = ids.getFirst().substring(0, 17);
                     for (String id : sessions(second.open("sessions").body())) {
                         if (id.startsWith(saraPrefix)) continue;
-                        assertThat(desk.send("session-end", "id", id).statusCode())
+                        assertThat(desk.send("session-revoke", "id", id).statusCode())
                                 .as("another user's session")
                                 .isEqualTo(404);
                     }
@@ -410,7 +415,7 @@ class ConsoleIT {
                 assertThat(anna.open("login").body()).contains("Log in with Staff ID");
                 for (TestProvider.Fault fault : TestProvider.Fault.values()) {
                     provider.fault = fault;
-                    HttpResponse<String> response = anna.open("login-with?provider=staff");
+                    HttpResponse<String> response = anna.open("login-sso?provider=staff");
                     if (fault == TestProvider.Fault.NONE)
                         assertThat(response.body()).contains("anna.smith (Staff ID)");
                     else
@@ -422,19 +427,19 @@ class ConsoleIT {
                 provider.fault = TestProvider.Fault.NONE;
                 String here = "http://" + other.server().address().http() + "/";
                 for (String path : List.of("", "kelp/")) {
-                    anna.openFrom(here + path + "login?left=x", "login-with?provider=staff");
+                    anna.openFrom(here + path + "login?logout=x", "login-sso?provider=staff");
                     assertThat(provider.redirectUri)
                             .as("redirect URI as seen by the browser")
-                            .isEqualTo(here + path + "login-back");
+                            .isEqualTo(here + path + "login-callback");
                 }
-                anna.openFrom("http://evil.example/login", "login-with?provider=staff");
-                assertThat(provider.redirectUri).isEqualTo(here + "login-back");
-                assertThat(anna.open("login-back?code=code-1&state=x").body())
+                anna.openFrom("http://evil.example/login", "login-sso?provider=staff");
+                assertThat(provider.redirectUri).isEqualTo(here + "login-callback");
+                assertThat(anna.open("login-callback?code=code-1&state=x").body())
                         .as("another browser's login")
                         .contains("was started in a different browser");
 
                 provider.seconds = -1;
-                assertThat(anna.open("login-with?provider=staff").body())
+                assertThat(anna.open("login-sso?provider=staff").body())
                         .as("the role has read access")
                         .contains("<h1>Buckets");
                 assertThat(anna.send("bucket-create", "name", "of-anna").statusCode())
@@ -443,18 +448,18 @@ class ConsoleIT {
                         .as("not an IAM user")
                         .contains("<h1>Active sessions", "Staff ID", "Current session");
                 assertThat(anna.send("logout").body()).contains("may still be logged in to Staff ID");
-                anna.open("login-with?provider=staff");
+                anna.open("login-sso?provider=staff");
                 provider.subject = "mallory";
                 assertThat(anna.open("buckets").body())
                         .as("the provider rejects the renewal")
                         .contains("<h1>Log in");
-                assertThat(anna.open("login-with?provider=staff").body())
+                assertThat(anna.open("login-sso?provider=staff").body())
                         .contains("not authorized to use this console");
                 provider.subject = "anna";
-                anna.open("login-with?provider=staff");
+                anna.open("login-sso?provider=staff");
                 provider.stop();
                 assertThat(anna.open("buckets").statusCode()).isEqualTo(503);
-                HttpResponse<String> silent = anna.open("login-with?provider=staff");
+                HttpResponse<String> silent = anna.open("login-sso?provider=staff");
                 assertThat(silent.statusCode()).isEqualTo(502);
                 assertThat(silent.body()).contains("is unreachable. You can log in with an access key", "Secret key");
                 assertThat(anna.send("login", "key", cluster.firstKey.id(), "secret", cluster.firstKey.secret())
@@ -480,7 +485,7 @@ class ConsoleIT {
         try (Browser browser = loggedIn(cluster.firstKey)) {
             browser.send("bucket-create", "name", "names");
             String key = URLEncoder.encode("a/" + name, UTF_8);
-            assertThat(browser.send("upload?step=whole&bucket=names&key=" + key, "x", "y")
+            assertThat(browser.send("upload?step=put&bucket=names&key=" + key, "x", "y")
                             .statusCode())
                     .isEqualTo(200);
             assertThat(browser.open("objects?bucket=names&prefix=a/").body())
@@ -496,11 +501,11 @@ class ConsoleIT {
     @Test
     void preservesSpecialCharactersInKeys() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
-            browser.send("bucket-create", "name", "special", "versions", "on");
+            browser.send("bucket-create", "name", "special", "versioning", "on");
             for (String key : List.of("d/a ?#%41+&;\nb ", "d/plain", "dd")) {
                 String address = "bucket=special&key=" + URLEncoder.encode(key, UTF_8);
                 for (String value : List.of("first", "second")) {
-                    assertThat(browser.send("upload?step=whole&" + address, "x", value)
+                    assertThat(browser.send("upload?step=put&" + address, "x", value)
                                     .statusCode())
                             .as(key)
                             .isEqualTo(200);
@@ -551,15 +556,16 @@ class ConsoleIT {
             assertThat(outsider.open("a/b/c").body()).contains("<h1>Log in");
             assertThat(browser.open("a/b/c").body()).contains("Page not found").contains("href=\"./../../\"");
             browser.send("bucket-create", "name", "addresses");
-            browser.send("upload?step=whole&bucket=addresses&key=a", "x", "y");
+            browser.send("upload?step=put&bucket=addresses&key=a", "x", "y");
             for (String page : List.of(
                     "bucket?name=a/b",
                     "bucket",
                     "objects",
                     "object",
                     "object?bucket=addresses",
-                    "why?where=/a/../b",
+                    "diagnostics?target=/a/../b",
                     "object?bucket=addresses&key=a&hours=1&host=http://a_b%7C",
+                    "bucket?name=addresses&days=36501",
                     "bucket?name=addresses&days=x")) {
                 HttpResponse<String> response = browser.open(page);
                 assertThat(response.statusCode())
@@ -636,7 +642,7 @@ class ConsoleIT {
                             .body())
                     .contains("has no pending repair");
             assertThat(browser.send("repairs-change", "change", "pause").body())
-                    .contains("Repairs paused until", "(cluster.repairs -pause)", ">Resume repairs<");
+                    .contains("Repairs paused until", "Replica repair is paused: ", "(cluster.repairs -pause)", ">Resume repairs<");
             assertThat(browser.open("").body())
                     .contains("Repairs were paused at", "by admin, so missing replicas are not being recreated")
                     .doesNotContain("recreated automatically");
@@ -665,23 +671,28 @@ class ConsoleIT {
     @Test
     void diagnosesBlockedWrites() throws Exception {
         try (Browser browser = loggedIn(cluster.firstKey)) {
-            assertThat(browser.open("why?where=nowhere").body())
+            assertThat(browser.open("diagnostics?target=nowhere").body())
                     .contains("Write blocked: bucket nowhere does not exist");
             browser.send("bucket-create", "name", "forbidden");
             browser.send("user-create", "name", "rita", "role", "reader");
-            assertThat(browser.open("why?where=forbidden&user=rita").body())
+            assertThat(browser.open("diagnostics?target=forbidden&user=rita").body())
                     .contains("no policy allows rita to write here");
-            assertThat(browser.open("why?where=forbidden&user=admin").body()).contains("All checks passed");
+            assertThat(browser.open("user?name=rita&bucket=forbidden").body())
+                    .contains(
+                            "<th scope=\"col\">Decision",
+                            "Read objects<td><span class=\"state good\">Allowed",
+                            "Write objects<td><span class=\"state bad\">Denied");
+            assertThat(browser.open("diagnostics?target=forbidden&user=admin").body()).contains("All checks passed");
             assertThat(cluster.shell("sven", "fs.configure -locationPrefix=/buckets/forbidden/ -readOnly -apply"))
                     .isTrue();
             assertThat(browser.open("events").body())
-                    .contains("-readOnly -apply<td>sven <span class=\"quiet\">10.0.0.9");
-            assertThat(browser.open("why?where=forbidden").body()).contains("is read-only", ">Make path writable<");
+                    .contains("-readOnly -apply<td>sven <span class=\"muted\">10.0.0.9");
+            assertThat(browser.open("diagnostics?target=forbidden").body()).contains("a path rule makes /buckets/forbidden/ read-only", ">Make path writable<");
             browser.send("run", "action", "writable-path", "path", "/buckets/forbidden/");
             Await.until(
                     "the path is writable",
                     Await.MAX_TIMEOUT,
-                    () -> browser.open("why?where=forbidden").body().contains("All checks passed"));
+                    () -> browser.open("diagnostics?target=forbidden").body().contains("All checks passed"));
             HttpResponse<String> rejected =
                     browser.put(cluster.gateway.server().address().http() + "/forbidden/a.txt", "x");
             assertThat(rejected.statusCode()).isEqualTo(403);
@@ -689,10 +700,10 @@ class ConsoleIT {
             Await.until(
                     "the rejection is recorded",
                     Await.MAX_TIMEOUT,
-                    () -> browser.open("why?where=" + id)
+                    () -> browser.open("diagnostics?target=" + id)
                             .body()
                             .contains("PUT_OBJECT on /buckets/forbidden/a.txt was rejected: AccessDenied"));
-            assertThat(browser.open("why?where=" + id).body())
+            assertThat(browser.open("diagnostics?target=" + id).body())
                     .contains("Write blocked: the request was not signed with a valid access key");
         }
     }
@@ -712,31 +723,31 @@ class ConsoleIT {
             return report;
         });
         try (Browser browser = loggedIn(cluster.firstKey)) {
-            assertThat(browser.open("copies").body())
+            assertThat(browser.open("replication").body())
                     .contains("there:8888", "No report for", ">Pause<", ">Retry<", ">Remove<");
-            String[] form = {"copy", report.name(), "to", "pause"};
-            assertThat(browser.send("copy-change", form).body()).contains("will apply it within a few seconds");
+            String[] form = {"job", report.name(), "to", "pause"};
+            assertThat(browser.send("replication-change", form).body()).contains("will apply it within a few seconds");
             EntryPath desiredStatePath = DesiredState.path(report.name());
             assertThat(DesiredState.parse(
                                     files.find(desiredStatePath).orElseThrow().getContent())
                             .isPaused())
                     .isTrue();
             form[3] = "retry";
-            browser.send("copy-change", form);
+            browser.send("replication-change", form);
             DesiredState both = DesiredState.parse(
                     files.find(desiredStatePath).orElseThrow().getContent());
             assertThat(both.isPaused()).isTrue();
             assertThat(both.retried()).isAfter(Instant.EPOCH);
-            assertThat(browser.send("copy-change", "copy", report.name(), "to", "skip", "path", "%2Fphotos%2Fa")
+            assertThat(browser.send("replication-change", "job", report.name(), "to", "skip", "path", "%2Fphotos%2Fa")
                             .body())
                     .contains(">Skip until next change<");
             DesiredState skipping = DesiredState.parse(
                     files.find(desiredStatePath).orElseThrow().getContent());
             assertThat(skipping.skippedSince(both)).containsExactly("/photos/a");
-            form[3] = "forget";
-            assertThat(browser.send("copy-change", form).body()).doesNotContain("there:8888");
+            form[3] = "remove";
+            assertThat(browser.send("replication-change", form).body()).doesNotContain("there:8888");
             assertThat(files.find(desiredStatePath)).isEmpty();
-            assertThat(browser.send("copy-change", form).statusCode()).isEqualTo(404);
+            assertThat(browser.send("replication-change", form).statusCode()).isEqualTo(404);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.console.bucket;
 
+import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;
@@ -18,8 +19,8 @@ import software.amazon.awssdk.services.s3.model.Part;
 
 /**
  * Handles uploads from the page's script: small files in one request, large files as multipart uploads so that an
- * interrupted upload can resume. The {@code step} parameter is {@code whole}, {@code start}, {@code part},
- * {@code parts} (lists the uploaded parts) or {@code end}.
+ * interrupted upload can resume. The {@code step} parameter is {@code put}, {@code create}, {@code part},
+ * {@code parts} (lists the uploaded parts) or {@code complete}.
  */
 public final class BrowserUploads {
     private static final long MAX_BYTES = 64L << 20;
@@ -42,8 +43,8 @@ public final class BrowserUploads {
         if (!context.isChange() && !context.parameter("step").equals("parts"))
             throw new HttpException(405, "uploads require POST");
         return switch (context.parameter("step")) {
-            case "whole" -> whole(context, bucket, key);
-            case "start" ->
+            case "put" -> put(context, bucket, key);
+            case "create" ->
                 respond(
                         "upload",
                         storage.call(s3 -> s3.createMultipartUpload(builder -> builder.bucket(bucket)
@@ -60,15 +61,15 @@ public final class BrowserUploads {
                                 parts(context, bucket, key, upload).stream()
                                         .map(part -> part.partNumber() + "")
                                         .toList()));
-            case "end" -> end(context, bucket, key, upload);
+            case "complete" -> complete(context, bucket, key, upload);
             default ->
                 throw new HttpException(
                         400,
-                        "step must be whole, start, part, parts or end, got \"" + context.parameter("step") + "\"");
+                        "step must be put, create, part, parts or complete, got \"" + context.parameter("step") + "\"");
         };
     }
 
-    private Response whole(PageContext context, String bucket, String key) {
+    private Response put(PageContext context, String bucket, String key) {
         context.audit("object " + key + " uploaded to bucket " + bucket);
         RequestBody body = body(context.request());
         storage.call(s3 -> s3.putObject(
@@ -115,7 +116,7 @@ public final class BrowserUploads {
         });
     }
 
-    private Response end(PageContext context, String bucket, String key, String upload) {
+    private Response complete(PageContext context, String bucket, String key, String upload) {
         context.audit("object " + key + " uploaded to bucket " + bucket);
         List<CompletedPart> all = parts(context, bucket, key, upload).stream()
                 .map(part -> CompletedPart.builder()
@@ -127,7 +128,7 @@ public final class BrowserUploads {
         if (!expected.equals(all.size() + "")) {
             throw new HttpException(
                     409,
-                    "the upload has " + all.size() + " parts, expected " + expected
+                    "the upload has " + Amounts.count(all.size(), "part") + ", expected " + expected
                             + "; upload the missing parts again");
         }
         storage.call(s3 -> s3.completeMultipartUpload(builder -> builder.bucket(bucket)

@@ -85,8 +85,8 @@ public final class BucketPages {
                 <form method="post" action="bucket-create" class="line">
                 <input name="name" required minlength="3" maxlength="63" pattern="[a-z0-9][a-z0-9.\\-]+[a-z0-9]" placeholder="Bucket name"
                  aria-label="Bucket name" title="3 to 63 lowercase letters, numbers, periods and hyphens" spellcheck="false">
-                <label class="check"><input type="checkbox" name="versions" value="on"> Enable versioning</label>
-                <button class="main">Create bucket</button>
+                <label class="check"><input type="checkbox" name="versioning" value="on"> Enable versioning</label>
+                <button class="primary">Create bucket</button>
                 </form>
                 """).when(mayCreate),
                         Table.of(
@@ -121,14 +121,14 @@ public final class BucketPages {
                 <details class="menu danger"><summary>Delete</summary>
                 <form method="post" action="bucket-delete" class="stack">
                 <input type="hidden" name="name" value="{}">
-                <p>Permanently deletes the bucket and its contents ({}). This action cannot be undone.</p>
-                <label>Type the bucket name to confirm <input name="typed" required autocomplete="off" spellcheck="false"></label>
+                <p>Permanently deletes the bucket and all objects in it{}. This action cannot be undone.</p>
+                <label>Type the bucket name to confirm <input name="confirmation" required autocomplete="off" spellcheck="false"></label>
                 <button class="danger">Delete {}</button></form></details>
-                """, bucket, bytes.isPresent() ? Amounts.bytes(bytes.getAsLong()) : "all objects", bucket);
+                """, bucket, bytes.isPresent() ? " (" + Amounts.bytes(bytes.getAsLong()) + ")" : "", bucket);
     }
 
     private static Html quota(OptionalLong bytes, OptionalLong quota) {
-        if (quota.isEmpty()) return Html.of("<span class=\"quiet\">None</span>");
+        if (quota.isEmpty()) return Html.of("<span class=\"muted\">None</span>");
         long used = bytes.orElse(0);
         return Html.of(
                 "<meter min=\"0\" max=\"{}\" high=\"{}\" value=\"{}\" aria-label=\"{} of {} used\"></meter> {}",
@@ -145,7 +145,7 @@ public final class BucketPages {
         context.audit("bucket " + name + " created");
         storage.call(s3 -> s3.createBucket(
                 bucket -> bucket.bucket(name).overrideConfiguration(UserStorage.as(context.session()))));
-        if (context.field("versions").equals("on")) {
+        if (context.field("versioning").equals("on")) {
             storage.call(s3 -> s3.putBucketVersioning(bucket -> bucket.bucket(name)
                     .overrideConfiguration(UserStorage.as(context.session()))
                     .versioningConfiguration(versions -> versions.status(BucketVersioningStatus.ENABLED))));
@@ -171,7 +171,7 @@ public final class BucketPages {
 
     private Response delete(PageContext context) throws IOException {
         String name = context.required("name");
-        if (!context.required("typed").equals(name))
+        if (!context.required("confirmation").equals(name))
             throw new HttpException(
                     400, "the confirmation does not match the bucket name " + name + "; nothing was deleted");
         context.audit("bucket " + name + " deleted");

@@ -63,7 +63,7 @@ final class CorsRules {
                 Html.of("""
                         <form method="post" action="bucket-cors" class="line"><input type="hidden" name="bucket" value="{}">
                         <label>Origins <input name="origins" required placeholder="https://app.example.com" spellcheck="false"></label>
-                        <label>Access <select name="may"><option value="read">Read-only<option
+                        <label>Access <select name="access"><option value="read">Read-only<option
                         value="write">Read and write</select></label>
                         <button>Add rule</button></form>""", bucket).when(mayChange));
     }
@@ -77,7 +77,7 @@ final class CorsRules {
             List<String> origins = Arrays.stream(context.required("origins").split("[\\s,]+"))
                     .filter(each -> !each.isEmpty())
                     .toList();
-            boolean isWriting = context.field("may").equals("write");
+            boolean isWriting = context.field("access").equals("write");
             context.audit("CORS rule added to bucket " + bucket + ": " + (isWriting ? "write" : "read") + " access for "
                     + String.join(", ", origins));
             rules.add(CORSRule.builder()
@@ -96,7 +96,7 @@ final class CorsRules {
                 throw new HttpException(409, "this rule no longer exists");
             }
             context.audit("CORS rule for "
-                    + rules.remove(Integer.parseInt(removed)).allowedOrigins() + " removed from bucket " + bucket);
+                    + String.join(", ", rules.remove(Integer.parseInt(removed)).allowedOrigins()) + " removed from bucket " + bucket);
         }
         if (rules.isEmpty()) {
             storage.call(s3 -> s3.deleteBucketCors(

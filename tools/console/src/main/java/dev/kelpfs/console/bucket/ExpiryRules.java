@@ -24,6 +24,7 @@ import software.amazon.awssdk.services.s3.model.S3Object;
  */
 final class ExpiryRules {
     private static final int MAX_PAGES = 3;
+    private static final int MAX_DAYS = 36_500;
 
     private final UserStorage storage;
 
@@ -58,25 +59,26 @@ final class ExpiryRules {
                             ? "Expire after " + Amounts.count(rule.expiration().days(), "day")
                             : "Other",
                     Html.of("""
-                            <form method="post" action="bucket-expiry"><input type="hidden" name="bucket" value="{}">
+                            <form method="post" action="bucket-lifecycle"><input type="hidden" name="bucket" value="{}">
                             <button name="remove" value="{}" class="danger">Remove</button></form>""", bucket, rule.id()).when(mayChange)));
         }
         String prefix = context.parameter("prefix");
         String days = context.parameter("days");
         return Html.of(
                 """
-                <section id="expiry"><h2>Lifecycle rules</h2>{}{}</section>
+                <section id="lifecycle"><h2>Lifecycle rules</h2>{}{}</section>
                 """,
                 Table.of("Lifecycle rules", List.of("Prefix", "Action", "-Remove"), rows, "No lifecycle rules."),
                 Html.of(
                                 """
-                <form method="get" action="bucket#expiry" class="line"><input type="hidden" name="name" value="{}">
+                <form method="get" action="bucket#lifecycle" class="line"><input type="hidden" name="name" value="{}">
                 <label>Prefix <input name="prefix" value="{}" spellcheck="false"></label>
-                <label>Expire after <input name="days" type="number" min="1" max="36500" value="{}" required> days</label>
+                <label>Days until expiration <input name="days" type="number" min="1" max="{}" value="{}" required></label>
                 <button>Preview rule</button></form>{}
                 """,
                                 bucket,
                                 prefix,
+                                MAX_DAYS,
                                 days,
                                 days.isEmpty() ? Html.NONE : preview(context, bucket, prefix, days(days)))
                         .when(mayChange));
@@ -89,8 +91,8 @@ final class ExpiryRules {
     }
 
     private static int days(String text) {
-        if (text.matches("[1-9][0-9]{0,4}")) return Integer.parseInt(text);
-        throw new HttpException(400, "expiration must be between 1 and 99999 days, got " + text);
+        if (text.matches("[1-9][0-9]{0,4}") && Integer.parseInt(text) <= MAX_DAYS) return Integer.parseInt(text);
+        throw new HttpException(400, "expiration must be between 1 and " + MAX_DAYS + " days, got " + text);
     }
 
     private Html preview(PageContext context, String bucket, String prefix, int days) {
@@ -115,7 +117,7 @@ final class ExpiryRules {
         } while (next != null && pages < MAX_PAGES);
         return Html.of(
                 """
-                <form method="post" action="bucket-expiry" class="line"><input type="hidden" name="bucket" value="{}">
+                <form method="post" action="bucket-lifecycle" class="line"><input type="hidden" name="bucket" value="{}">
                 <input type="hidden" name="prefix" value="{}"><input type="hidden" name="days" value="{}">
                 <p>This rule would expire <strong>{}</strong> ({}) today{}.</p><button class="danger">Create rule</button></form>
                 """,
@@ -136,9 +138,9 @@ final class ExpiryRules {
             int days = days(context.required("days"));
             String prefix = context.field("prefix");
             context.audit("lifecycle rule added to bucket " + bucket + ": expire objects with prefix \"" + prefix
-                    + "\" after " + days + " days");
+                    + "\" after " + Amounts.count(days, "day"));
             rules.add(LifecycleRule.builder()
-                    .id("after-" + days + "-days-" + Integer.toHexString(prefix.hashCode()))
+                    .id("expire-" + days + "d-" + Integer.toHexString(prefix.hashCode()))
                     .status(ExpirationStatus.ENABLED)
                     .filter(filter -> filter.prefix(prefix))
                     .expiration(end -> end.days(days))

@@ -89,7 +89,7 @@ final class NotificationRules {
                 .toList();
         if (targets.isEmpty()) {
             return Html.of(
-                    "<p class=\"quiet\">Configure a destination first in <code>weed shell</code>: <code>s3.events"
+                    "<p class=\"muted\">Configure a destination first in <code>weed shell</code>: <code>s3.events"
                             + " -name=hook -endpoint=https://example.com/hook</code></p>");
         }
         return Html.of(

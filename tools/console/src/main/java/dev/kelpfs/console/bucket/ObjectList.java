@@ -11,6 +11,7 @@ import dev.kelpfs.http.Response;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import software.amazon.awssdk.services.s3.model.CommonPrefix;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
@@ -94,7 +95,7 @@ public final class ObjectList {
                                                 prefix,
                                                 "next",
                                                 page.nextContinuationToken()),
-                                        "Next " + ROWS)));
+                                        "Next page")));
     }
 
     /** Renders the upload area, which stays hidden until the script reveals it. */
@@ -102,8 +103,8 @@ public final class ObjectList {
         return Html.of("""
                 <section class="drop" data-upload="{}" data-prefix="{}" hidden>
                 <p><strong>Drag and drop files or folders here</strong>, or
-                <label class="button">Upload files<input type="file" multiple class="unseen"></label>
-                <label class="button">Upload folder<input type="file" webkitdirectory class="unseen"></label></p>
+                <label class="button">Upload files<input type="file" multiple class="visually-hidden"></label>
+                <label class="button">Upload folder<input type="file" webkitdirectory class="visually-hidden"></label></p>
                 <ul class="uploads" aria-live="polite"></ul></section>
                 """, bucket, prefix);
     }
@@ -114,8 +115,8 @@ public final class ObjectList {
                 """
                 <form method="post" action="objects-delete"><input type="hidden" name="bucket" value="{}"><input type="hidden"
                 name="prefix" value="{}">
-                <div class="wide"><table class="files">
-                <thead><tr><th><span class="unseen">Select</span><th scope="col">Name<th scope="col" class="number">Size<th
+                <div class="table-scroll"><table class="files">
+                <thead><tr><th><span class="visually-hidden">Select</span><th scope="col">Name<th scope="col" class="number">Size<th
                 scope="col">Last modified</thead>
                 <tbody>{}</tbody></table></div>
                 {}</form>
@@ -173,7 +174,7 @@ public final class ObjectList {
         String back = PageLinks.to("objects", "bucket", bucket, "prefix", PageLinks.key(context.field("prefix")));
         if (keys.isEmpty() && folders.isEmpty()) return context.done("No items selected.", back);
         context.audit(Amounts.count(keys.size(), "object") + " and " + Amounts.count(folders.size(), "folder")
-                + " deleted from bucket " + bucket + ": " + String.join(", ", keys.isEmpty() ? folders : keys));
+                + " deleted from bucket " + bucket + ": " + String.join(", ", Stream.concat(keys.stream(), folders.stream()).toList()));
         BulkDeleter deleter = new BulkDeleter(storage, context.session());
         if (!keys.isEmpty())
             deleter.delete(

@@ -60,7 +60,7 @@ public final class ObjectPages {
                 Html.of(
                         """
                 {}
-                <dl class="facts"><dt>Size<dd>{}<dt>Last modified<dd>{}<dt>Content type<dd>{}<dt>ETag<dd><code>{}</code>{}</dl>
+                <dl class="properties"><dt>Size<dd>{}<dt>Last modified<dd>{}<dt>Content type<dd>{}<dt>ETag<dd><code>{}</code>{}</dl>
                 <p><a class="button" href="{}" download>Download</a></p>
                 {}
                 {}
@@ -132,14 +132,13 @@ public final class ObjectPages {
                 : Html.of(
                         """
                 <p class="line"><input readonly value="{}" aria-label="Presigned URL" data-copy><button
-                type="button" data-copies hidden>Copy</button></p>
-                <p class="quiet">Anyone with this URL can download the object without credentials for {}{}.
-                They need network access to {}.</p>
+                type="button" data-copy-button hidden>Copy</button></p>
+                <p class="muted">This URL expires in {}{}. Until then, anyone who has it and can reach {} can download the object without credentials.</p>
                 """,
                         UserStorage.presign(
                                 context.session(),
                                 host,
-                                signer -> signer.presignGetObject(link_ -> link_.signatureDuration(expiresIn)
+                                signer -> signer.presignGetObject(presign -> presign.signatureDuration(expiresIn)
                                                 .getObjectRequest(builder -> {
                                                     builder.bucket(bucket).key(key);
                                                     if (!version.isEmpty()) builder.versionId(version);
@@ -158,7 +157,7 @@ public final class ObjectPages {
                 name="version" value="{}">
                 <label>Expires in <select name="hours">{}</select></label>
                 <label>Endpoint <input name="host" value="{}" spellcheck="false"></label>
-                <button class="main">Create presigned URL</button></form>
+                <button class="primary">Create presigned URL</button></form>
                 {}</section>
                 """, bucket, key, version, hours(hours), host, link);
     }
@@ -173,8 +172,8 @@ public final class ObjectPages {
     }
 
     private static Duration validity(String hours) {
-        Duration builder = hours.matches("[0-9]{1,3}") ? Duration.ofHours(Long.parseLong(hours)) : Duration.ZERO;
-        if (builder.isPositive() && builder.compareTo(MAX_VALIDITY) <= 0) return builder;
+        Duration validity = hours.matches("[0-9]{1,3}") ? Duration.ofHours(Long.parseLong(hours)) : Duration.ZERO;
+        if (validity.isPositive() && validity.compareTo(MAX_VALIDITY) <= 0) return validity;
         throw new HttpException(400, "expiration must be between 1 and 168 hours, got " + hours);
     }
 
@@ -220,7 +219,7 @@ public final class ObjectPages {
         return Html.of(
                 "<pre class=\"content\" tabindex=\"0\" aria-label=\"Text preview\">{}</pre>{}",
                 new String(start, java.nio.charset.StandardCharsets.UTF_8),
-                Html.of("<p class=\"quiet\">Showing the first {}.</p>", Amounts.bytes(MAX_PREVIEW_BYTES))
+                Html.of("<p class=\"muted\">Showing the first {}.</p>", Amounts.bytes(MAX_PREVIEW_BYTES))
                         .when(object.contentLength() > MAX_PREVIEW_BYTES));
     }
 

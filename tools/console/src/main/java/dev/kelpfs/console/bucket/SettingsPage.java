@@ -58,11 +58,11 @@ public final class SettingsPage {
     public List<Page> all() {
         return List.of(
                 Page.of("bucket", "", this::show),
-                Page.of("bucket-versions", "", this::versions),
+                Page.of("bucket-versioning", "", this::versions),
                 Page.of("bucket-quota", "", Permission.CONFIGURE, this::quota),
                 Page.of("bucket-owner", "", Permission.CONFIGURE, this::owner),
                 Page.of("bucket-policy", "", this::policy),
-                Page.of("bucket-expiry", "", expiry::change),
+                Page.of("bucket-lifecycle", "", expiry::change),
                 Page.of("bucket-cors", "", cors::change),
                 Page.of("bucket-events", "", notifications::change));
     }
@@ -101,7 +101,7 @@ public final class SettingsPage {
                                 ? policyForm(bucket, policy)
                                 : policy.isEmpty()
                                         ? Html.of(
-                                                "<p class=\"quiet\">No bucket policy, or you do not have permission to view it.</p>")
+                                                "<p class=\"muted\">No bucket policy, or you do not have permission to view it.</p>")
                                         : Html.of(
                                                 "<pre tabindex=\"0\" aria-label=\"Bucket policy\">{}</pre>", policy)));
     }
@@ -125,7 +125,7 @@ public final class SettingsPage {
         return Html.of("""
                 <form method="post" action="bucket-policy" class="stack"><input type="hidden" name="bucket" value="{}">
                 <textarea name="policy" rows="10" spellcheck="false" aria-label="Policy JSON" placeholder="No policy">{}</textarea>
-                <p><button class="main">Save policy</button></p></form>""", bucket, policy);
+                <p><button class="primary">Save policy</button></p></form>""", bucket, policy);
     }
 
     private Html protection(LoginSession session, String bucket) {
@@ -140,7 +140,7 @@ public final class SettingsPage {
                         of -> of.bucket(bucket).overrideConfiguration(UserStorage.as(session))))
                 .objectLockConfiguration());
         return Html.of(
-                "<dl class=\"facts\"><dt>Default encryption<dd>{}<dt>Object Lock<dd>{}</dl>",
+                "<dl class=\"properties\"><dt>Default encryption<dd>{}<dt>Object Lock<dd>{}</dl>",
                 encryption.orElse("Disabled (clients can request encryption per object)"),
                 lock.map(SettingsPage::lock).orElse("Disabled"));
     }
@@ -177,11 +177,11 @@ public final class SettingsPage {
                 .orElse(false);
         if (!byPolicy && !byAcl)
             return Html.of(
-                    "{} Only users with a policy that allows it have access.", Table.state("good", "Not public."));
+                    "{} Only authorized users can access this bucket.", Table.state("good", "Not public."));
         return Html.of(
-                "{} Anyone can read this bucket without credentials: {}.",
-                Table.state("fair", "Public."),
-                byPolicy ? "granted by the bucket policy" : "granted by the bucket ACL");
+                "{} The bucket {} allows anyone to read this bucket without credentials.",
+                Table.state("warning", "Public."),
+                byPolicy ? "policy" : "ACL");
     }
 
     private Html ownerForm(LoginSession session, String bucket) throws IOException {
@@ -204,7 +204,7 @@ public final class SettingsPage {
         return now.plus(Html.of("""
                 <form method="post" action="bucket-quota" class="line"><input type="hidden" name="bucket" value="{}">
                 <label>Limit <input name="size" type="number" min="0" value="{}" required> MiB</label><button>Save</button>
-                <span class="quiet">0 means unlimited</span></form>""", bucket, quota.orElse(0) / MIB));
+                <span class="muted">0 means unlimited</span></form>""", bucket, quota.orElse(0) / MIB));
     }
 
     private Html versionsForm(LoginSession session, String bucket, boolean mayChange) {
@@ -219,7 +219,7 @@ public final class SettingsPage {
         if (!mayChange) return Html.of("<p>{}</p>", description);
         return Html.of(
                 """
-                <form method="post" action="bucket-versions" class="line"><input type="hidden" name="bucket" value="{}"><span>{}</span>
+                <form method="post" action="bucket-versioning" class="line"><input type="hidden" name="bucket" value="{}"><span>{}</span>
                 <button name="to" value="{}">{}</button></form>
                 """,
                 bucket,
@@ -235,7 +235,7 @@ public final class SettingsPage {
     private Response versions(PageContext context) throws IOException {
         String bucket = context.required("bucket");
         BucketVersioningStatus to = BucketVersioningStatus.fromValue(context.required("to"));
-        context.audit("versioning of bucket " + bucket + " set to " + to);
+        context.audit("versioning " + (to == BucketVersioningStatus.ENABLED ? "enabled" : "suspended") + " for bucket " + bucket);
         storage.call(s3 -> s3.putBucketVersioning(of -> of.bucket(bucket)
                 .overrideConfiguration(UserStorage.as(context.session()))
                 .versioningConfiguration(versions -> versions.status(to))));
@@ -250,7 +250,8 @@ public final class SettingsPage {
             throw new HttpException(400, "the quota must be a whole number of MiB, got " + size);
         }
         OptionalLong before = stats.quota(bucket);
-        context.audit("quota of bucket " + bucket + " set to " + size + " MiB (was " + before.orElse(0) / MIB + ")");
+        context.audit("quota for bucket " + bucket + (Long.parseLong(size) == 0 ? " removed" : " set to " + size + " MiB")
+                + "; previous quota: " + (before.isPresent() ? before.getAsLong() / MIB + " MiB" : "none"));
         commands.run(
                 context.session(),
                 "s3.bucket.quota -name=" + bucket
@@ -264,8 +265,9 @@ public final class SettingsPage {
         if (!owner.matches("[A-Za-z0-9_+=,.@-]+") || !bucket.matches("[a-zA-Z0-9._-]+")) {
             throw new HttpException(400, "the owner must be a valid user name, got " + owner);
         }
-        context.audit(
-                "owner of bucket " + bucket + " set to " + owner + "; previous owner: " + permissions.owner(bucket));
+        String before = permissions.owner(bucket);
+        context.audit("owner of bucket " + bucket + " set to " + owner + "; previous owner: "
+                + (before.isEmpty() ? "none" : before));
         commands.run(context.session(), "s3.bucket.owner -name=" + bucket + " -owner=" + owner);
         return context.done("Bucket owner set to " + owner + ".", link(bucket));
     }
@@ -274,7 +276,7 @@ public final class SettingsPage {
         String bucket = context.required("bucket");
         String policy = context.field("policy").strip();
         String before = BucketPolicy.of(storage, context.session(), bucket);
-        context.audit("policy of bucket " + bucket + " set to " + (policy.isEmpty() ? "none" : policy)
+        context.audit("policy for bucket " + bucket + (policy.isEmpty() ? " deleted" : " set to " + policy)
                 + "; previous policy: " + (before.isEmpty() ? "none" : before));
         if (policy.isEmpty()) {
             storage.call(s3 -> s3.deleteBucketPolicy(

@@ -44,7 +44,7 @@ public final class FlagsPage {
     private Response show(PageContext context) {
         String name = context.requiredParameter("server");
         ServerFlags server = ServerFlags.fetch(channels, resolveMember(name));
-        String title = "Configuration of " + name;
+        String title = "Configuration for " + name;
         if (!server.error().isEmpty()) {
             return context.show(
                     title,

@@ -34,7 +34,7 @@ public final class OverviewPage {
 
     private Response show(PageContext context) {
         ClusterStatus view = cluster.view();
-        Span span = context.parameter("span").equals("day") ? Span.DAY : Span.HOUR;
+        Span span = context.parameter("range").equals("day") ? Span.DAY : Span.HOUR;
         List<HistoryRow> rows = history.rows(span);
         return context.show(
                 "Overview",
@@ -43,9 +43,9 @@ public final class OverviewPage {
                         """
                 {}
                 {}
-                <section><div class="head"><h2>Requests</h2><nav aria-label="Time range"><ul class="choice">
+                <section><div class="head"><h2>Requests</h2><nav aria-label="Time range"><ul class="segmented">
                 <li><a href="./"{}>1 hour</a><li>
-                <a href="?span=day"{}>24 hours</a></ul></nav></div>
+                <a href="?range=day"{}>24 hours</a></ul></nav></div>
                 <div class="charts">{}{}</div></section>
                 """,
                         health(view),
@@ -86,10 +86,10 @@ public final class OverviewPage {
                 <section class="health {}"><h2>{}</h2><ul>{}</ul>
                 <p><a class="button" href="servers">View servers</a>{}</p></section>
                 """,
-                isSevere ? "bad" : "fair",
+                isSevere ? "bad" : "warning",
                 problems.size() == 1 ? "Degraded: 1 issue" : "Degraded: " + problems.size() + " issues",
                 Html.join(problems.stream().map(problem -> Html.of("<li>{}.", problem.text()))),
-                Html.of(" <a class=\"button\" href=\"volumes?state=FEW\">View volumes</a> <a class=\"button\""
+                Html.of(" <a class=\"button\" href=\"volumes?state=UNDER_REPLICATED\">View volumes</a> <a class=\"button\""
                                 + " href=\"repairs\">View repairs</a>")
                         .when(!view.underReplicated().isEmpty()
                                 || view.health().instructions().getPausedEpochSeconds() != 0));
@@ -103,7 +103,7 @@ public final class OverviewPage {
         long used = PERCENT * disks.used() / disks.all();
         return Html.of(
                 """
-                <section class="room"><h2>Capacity</h2>
+                <section class="capacity"><h2>Capacity</h2>
                 <meter min="0" max="100" high="85" value="{}" aria-label="{}% used"></meter>
                 <p><strong>{} free</strong> of {}{}</p></section>
                 """,

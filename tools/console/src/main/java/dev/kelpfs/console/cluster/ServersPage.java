@@ -7,7 +7,7 @@ import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.work.JobPages;
+import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.shell.client.MasterRpc;
@@ -88,7 +88,7 @@ public final class ServersPage {
                 rows.add(Html.of(
                         "<tr><th scope=\"row\">{}<td>Master{}<td>{}<td>",
                         FlagsPage.link(master.http()),
-                        isLeader ? Html.of(", {}", Table.state("good", "Leader")) : Html.NONE,
+                        isLeader ? Html.of(" ({})", Table.state("good", "leader")) : Html.NONE,
                         version(view.health().versions().getOrDefault(master.http(), ""))));
             }
             for (String kind : List.of("filer", "s3")) {
@@ -137,7 +137,7 @@ public final class ServersPage {
                 <tr><th scope="row">{}<td>{}<td>{}<td class="number">{}<td class="number">{}<td>{}<td>{}<td>{}""",
                 node.server().map(server -> FlagsPage.link(server.http())).orElse(Html.of("{}", node.id())),
                 state.filter(reported -> reported.getState().getMaintenance()).isPresent()
-                        ? Table.state("fair", "Maintenance")
+                        ? Table.state("warning", "Maintenance")
                         : Table.state("good", "Online"),
                 location,
                 volumes,
@@ -164,7 +164,7 @@ public final class ServersPage {
     private static Html disk(ServerStates.Space space) {
         return Html.of(
                 """
-                <meter min="0" max="{}" high="{}" value="{}" aria-label="{} used"></meter> <span class="whole">{} free</span>
+                <meter min="0" max="{}" high="{}" value="{}" aria-label="{} used"></meter> <span class="nowrap">{} free</span>
                 """,
                 space.all(),
                 space.all() / 100 * 85,

@@ -7,7 +7,7 @@ import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.work.JobPages;
+import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.shell.topology.EcRow;
 import dev.kelpfs.shell.topology.NodeView;
@@ -35,12 +35,12 @@ public final class VolumesPage {
     /** A volume filter. */
     private enum State {
         ALL("All", replicas -> true),
-        FEW(
+        UNDER_REPLICATED(
                 "Under-replicated",
                 replicas -> replicas.size() < replicas.getFirst().row.requiredReplicas()),
         READ_ONLY("Read-only", replicas -> replicas.stream().anyMatch(replica -> replica.row.readOnly())),
         GARBAGE("High garbage ratio", replicas -> garbage(replicas) > HIGH_GARBAGE_RATIO),
-        CODED("Erasure-coded", replicas -> false);
+        ERASURE_CODED("Erasure-coded", replicas -> false);
 
         private final String text;
 
@@ -80,7 +80,7 @@ public final class VolumesPage {
         String server = context.parameter("server");
         long after =
                 context.parameter("after").matches("[0-9]{1,10}") ? Long.parseLong(context.parameter("after")) : -1;
-        if (state == State.CODED) return showErasureCoded(context, bucket, server, after);
+        if (state == State.ERASURE_CODED) return showErasureCoded(context, bucket, server, after);
         Map<Long, List<Replica>> volumes = new TreeMap<>();
         for (NodeView node : cluster.view().topology().nodes().toList()) {
             node.disks()
@@ -104,7 +104,7 @@ public final class VolumesPage {
                 Html.of(
                         """
                 {}
-                <p class="quiet">{}</p>
+                <p class="muted">{}</p>
                 {}{}{}
                 """,
                         filter(state, bucket, server),
@@ -143,7 +143,7 @@ public final class VolumesPage {
     private static Html more(State state, String bucket, String server, long after) {
         return Table.more(
                 PageLinks.to("volumes", "bucket", bucket, "server", server, "state", state.name(), "after", after + ""),
-                "Next " + ROWS);
+                "Next page");
     }
 
     /** Renders the list of move targets, which browsers suggest in each row. */
@@ -186,7 +186,7 @@ public final class VolumesPage {
                                 .count(),
                         Html.join(all.stream()
                                 .map(each -> Html.of(
-                                        "<span class=\"copy\">{} <span class=\"quiet\">{}</span></span>",
+                                        "<span class=\"replica\">{} <span class=\"muted\">{}</span></span>",
                                         each.server,
                                         each.row.shards().stream()
                                                 .map(String::valueOf)
@@ -198,10 +198,10 @@ public final class VolumesPage {
                 Html.of(
                         """
                 {}
-                <p class="quiet">{}</p>
+                <p class="muted">{}</p>
                 {}{}
                 """,
-                        filter(State.CODED, bucket, server),
+                        filter(State.ERASURE_CODED, bucket, server),
                         Amounts.count(found.size(), "erasure-coded volume"),
                         Table.of(
                                 "Volumes",
@@ -211,7 +211,7 @@ public final class VolumesPage {
                         shown.size() < ROWS
                                 ? Html.NONE
                                 : more(
-                                        State.CODED,
+                                        State.ERASURE_CODED,
                                         bucket,
                                         server,
                                         shown.getLast().getFirst().row.id())));
@@ -222,9 +222,9 @@ public final class VolumesPage {
         int missing = first.requiredReplicas() - replicas.size();
         Html locations = Html.join(replicas.stream()
                 .map(replica -> Html.of(
-                        "<span class=\"copy\">{}{}</span>",
+                        "<span class=\"replica\">{}{}</span>",
                         replica.server,
-                        replica.row.readOnly() ? Html.of(" {}", Table.state("fair", "read-only")) : Html.NONE)));
+                        replica.row.readOnly() ? Html.of(" {}", Table.state("warning", "Read-only")) : Html.NONE)));
         return Html.of(
                 """
                 <tr><th scope="row">{}<td>{}<td class="number">{}<td class="number">{}%<td>{}{}<td>{}

@@ -34,7 +34,7 @@ public final class EventPages {
     }
 
     private Response list(PageContext context) throws IOException {
-        String filter = context.parameter("with");
+        String filter = context.parameter("q");
         List<Named> events = log.list(context.parameter("after"), filter, ROWS);
         Html table = Table.of(
                 "Events",
@@ -44,13 +44,13 @@ public final class EventPages {
         Html more = events.size() < ROWS
                 ? Html.NONE
                 : Table.more(
-                        "events?after=" + events.getLast().name() + "&with=" + URLEncoder.encode(filter, UTF_8),
+                        "events?after=" + events.getLast().name() + "&q=" + URLEncoder.encode(filter, UTF_8),
                         "Older events");
         return context.show("Events", "", Html.of("""
-                <form method="get" action="events" class="line"><input type="search" name="with" value="{}"
+                <form method="get" action="events" class="line"><input type="search" name="q" value="{}"
                 placeholder="Search events" aria-label="Search events">
                 <button>Search</button><a class="button" href="events.jsonl" download>Export as JSONL</a></form>
-                <div class="fits">{}</div>{}
+                <div class="compact">{}</div>{}
                 """, filter, table, more));
     }
 
@@ -62,8 +62,8 @@ public final class EventPages {
                 event.what(),
                 hasFailed ? Html.of(" {}", Table.state("bad", "failed: " + event.result())) : Html.NONE,
                 event.who().isEmpty()
-                        ? Html.of("<span class=\"quiet\">System</span>")
-                        : Html.of("{} <span class=\"quiet\">{}</span>", event.who(), event.from()));
+                        ? Html.of("<span class=\"muted\">System</span>")
+                        : Html.of("{} <span class=\"muted\">{}</span>", event.who(), event.from()));
     }
 
     private Response lines(PageContext context) {
@@ -75,7 +75,7 @@ public final class EventPages {
             for (int sent = 0; sent < MAX_EXPORT_LINES; sent += ROWS) {
                 List<Named> batch = log.list(after, "", ROWS);
                 for (Named each : batch)
-                    sink.write(java.nio.ByteBuffer.wrap((each.event().json() + "\n").getBytes(UTF_8)));
+                    sink.write(java.nio.ByteBuffer.wrap((EventText.export(each.event()) + "\n").getBytes(UTF_8)));
                 if (batch.size() < ROWS) return;
                 after = batch.getLast().name();
             }

@@ -1,5 +1,6 @@
 package dev.kelpfs.console.event;
 
+import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.shell.event.Event;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -7,11 +8,20 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Parses events from JSON. */
+/** Parses stored events and formats them for export. */
 final class EventText {
     private static final JsonMapper JSON = new JsonMapper();
 
     private EventText() {}
+
+    /** Returns the event as a line of the JSONL export. */
+    static String export(Event event) {
+        return JsonObject.of(json -> json.put("time", event.time().toString())
+                .put("user", event.who())
+                .put("from", event.from())
+                .put("action", event.what())
+                .put("result", event.result()));
+    }
 
     /**
      * Parses one event.

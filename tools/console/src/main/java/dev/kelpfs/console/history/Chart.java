@@ -38,7 +38,7 @@ public final class Chart {
                 """
                 <figure class="chart"><figcaption>{}</figcaption>
                 <div class="plot" role="img" aria-label="{}" data-times="{}" data-names="{}" data-step="{}"{}></div>
-                <details><summary>View as table</summary><div class="wide" tabindex="0" role="region" aria-label="{} table"><table>
+                <details><summary>View as table</summary><div class="table-scroll" tabindex="0" role="region" aria-label="{} table"><table>
                 <thead><tr><th scope="col">Time{}</thead><tbody>{}</tbody></table></div></details></figure>
                 """,
                 title,

@@ -26,18 +26,18 @@ public final class Table {
             if (column.startsWith(NUMERIC))
                 titles.add(Html.of("<th scope=\"col\" class=\"number\">{}", column.substring(1)));
             else if (column.startsWith(HIDDEN))
-                titles.add(Html.of("<td><span class=\"unseen\">{}</span>", column.substring(1)));
+                titles.add(Html.of("<td><span class=\"visually-hidden\">{}</span>", column.substring(1)));
             else titles.add(Html.of("<th scope=\"col\">{}", column));
         }
         return Html.of("""
-                <div class="wide" tabindex="0" role="region" aria-label="{}"><table><thead><tr>{}</thead>
+                <div class="table-scroll" tabindex="0" role="region" aria-label="{}"><table><thead><tr>{}</thead>
                 <tbody>
                 {}
                 </tbody></table></div>
                 """, name, Html.join(titles), Html.join(rows));
     }
 
-    /** Renders a colored status label of kind {@code good}, {@code fair} or {@code bad}. */
+    /** Renders a colored status label of kind {@code good}, {@code warning} or {@code bad}. */
     public static Html state(String kind, String word) {
         return Html.of("<span class=\"state {}\">{}</span>", kind, word);
     }

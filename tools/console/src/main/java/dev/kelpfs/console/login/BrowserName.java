@@ -5,7 +5,7 @@ import java.util.Map;
 
 /** Derives a human-readable browser name from a user agent. Has no side effects. */
 public final class BrowserName {
-    /** Order matters, because most user agents also mention their predecessors. */
+    /** Order matters, because user agents also name other browsers: Edge includes Chrome and Safari. */
     private static final Map<String, String> BROWSERS = new LinkedHashMap<>();
 
     private static final Map<String, String> SYSTEMS = new LinkedHashMap<>();

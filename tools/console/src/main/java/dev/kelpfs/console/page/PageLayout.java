@@ -74,7 +74,7 @@ public final class PageLayout {
                 <a class="skip" href="#main">Skip to content</a>
                 <header>
                 <p class="brand"><a href="./">Kelp</a></p>
-                <form class="search" role="search" action="search"><input type="search" name="text" placeholder="Search"
+                <form class="search" role="search" action="search"><input type="search" name="q" placeholder="Search"
                 aria-label="Search the console" spellcheck="false"></form>
                 <nav aria-label="Main"><ul>
                 {}
@@ -90,7 +90,7 @@ public final class PageLayout {
                 </main>
                 <footer>
                 {}
-                <p>Kelp {} · Last updated <time{} datetime="{}" data-form="time">{} UTC</time></p>
+                <p>Kelp {} · Last updated <time{} datetime="{}" data-format="time">{} UTC</time></p>
                 </footer>
                 </div>
                 </body></html>

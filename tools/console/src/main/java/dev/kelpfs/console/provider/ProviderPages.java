@@ -23,9 +23,9 @@ import java.util.random.RandomGenerator;
 /** Handles the redirect to an identity provider and its callback. */
 public final class ProviderPages {
     /** Path that redirects to the provider. */
-    public static final String AUTHORIZE_PATH = "login-with";
+    public static final String AUTHORIZE_PATH = "login-sso";
     /** Callback path that the provider redirects the browser to. */
-    public static final String CALLBACK_PATH = "login-back";
+    public static final String CALLBACK_PATH = "login-callback";
 
     private static final int SECRET_BYTES = 32;
     private static final int MINUTES = 10;
@@ -135,7 +135,7 @@ public final class ProviderPages {
     /** Handles the provider's callback and logs the user in. */
     public Response callback(Request request, Outcome outcome) {
         Response response = handleCallback(request, outcome);
-        // Each attempt is valid for a single code.
+        // Login attempts are single-use, so clear the cookie.
         return response.addHeader("Set-Cookie", cookie() + "=; HttpOnly; SameSite=Lax; Max-Age=0");
     }
 

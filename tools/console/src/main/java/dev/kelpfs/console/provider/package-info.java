@@ -1,6 +1,6 @@
 /**
- * Login through the identity providers configured in {@code security.toml}. Permissions are determined as for any other
- * caller that requests a session with such a token. Start at {@link dev.kelpfs.console.provider.ProviderLogins}.
+ * Login through the identity providers configured in {@code security.toml}. Users get the same permissions as any
+ * STS web identity caller. Start at {@link dev.kelpfs.console.provider.ProviderLogins}.
  */
 @NullMarked
 package dev.kelpfs.console.provider;

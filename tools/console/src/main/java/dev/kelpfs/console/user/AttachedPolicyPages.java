@@ -26,11 +26,11 @@ final class AttachedPolicyPages {
 
     List<Page> all() {
         return List.of(
-                Page.of("policy-give", "", this::attach),
-                Page.of("policy-take", "", this::detach),
-                Page.of("own-policy", "", this::show),
-                Page.of("own-policy-store", "", this::store),
-                Page.of("own-policy-delete", "", this::delete));
+                Page.of("policy-attach", "", this::attach),
+                Page.of("policy-detach", "", this::detach),
+                Page.of("inline-policy", "", this::show),
+                Page.of("inline-policy-save", "", this::store),
+                Page.of("inline-policy-delete", "", this::delete));
     }
 
     /** Renders the policies section of the user or group page. */
@@ -56,7 +56,7 @@ final class AttachedPolicyPages {
                     """,
                     name(PageLinks.to("policy", "arn", arn), policy.text("PolicyName"), maySee),
                     Html.of("""
-                    <form method="post" action="policy-take" class="line tight">{}
+                    <form method="post" action="policy-detach" class="line tight">{}
                     <input type="hidden" name="policy" value="{}"><button>Detach</button></form>
                     """, fields(holder), arn).when(mayAttach)));
         }
@@ -75,7 +75,7 @@ final class AttachedPolicyPages {
                     """,
                     name(link(holder, name), name, mayWrite),
                     Html.of("""
-                    <form method="post" action="own-policy-delete" class="line tight">{}<input type="hidden" name="policy" value="{}">
+                    <form method="post" action="inline-policy-delete" class="line tight">{}<input type="hidden" name="policy" value="{}">
                     <button class="danger" data-confirm="Delete this policy?">Delete</button></form>
                     """, fields(holder), name).when(mayWrite)));
         }
@@ -99,13 +99,13 @@ final class AttachedPolicyPages {
 
     private static Html fields(PolicyHolder holder) {
         return Html.of(
-                "<input type=\"hidden\" name=\"kind\" value=\"{}\"><input type=\"hidden\" name=\"holder\" value=\"{}\">",
+                "<input type=\"hidden\" name=\"kind\" value=\"{}\"><input type=\"hidden\" name=\"principal\" value=\"{}\">",
                 holder.kind(),
                 holder.name());
     }
 
     private static String link(PolicyHolder holder, String policy) {
-        return PageLinks.to("own-policy", "kind", holder.kind(), "holder", holder.name(), "policy", policy);
+        return PageLinks.to("inline-policy", "kind", holder.kind(), "principal", holder.name(), "policy", policy);
     }
 
     /** Renders a selector of the managed policies not yet attached; nothing if the user may not list policies. */
@@ -121,7 +121,7 @@ final class AttachedPolicyPages {
             return Html.NONE;
         }
         return Html.of("""
-                <form method="post" action="policy-give" class="line">{}<select name="policy" aria-label="Managed policy">{}</select>
+                <form method="post" action="policy-attach" class="line">{}<select name="policy" aria-label="Managed policy">{}</select>
                 <button>Attach policy</button></form>
                 """, fields(holder), Html.join(options)).when(!options.isEmpty());
     }
@@ -154,7 +154,7 @@ final class AttachedPolicyPages {
     }
 
     private Response show(PageContext context) throws IOException {
-        PolicyHolder holder = new PolicyHolder(context.requiredParameter("kind"), context.requiredParameter("holder"));
+        PolicyHolder holder = new PolicyHolder(context.requiredParameter("kind"), context.requiredParameter("principal"));
         String policy = context.parameter("policy");
         Html name = policy.isEmpty()
                 ? PolicyPages.nameField()
@@ -165,8 +165,8 @@ final class AttachedPolicyPages {
                 Html.of(
                         """
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="{}">{}</a></ol></nav>
-                <form method="post" action="own-policy-store" class="stack">{}{}{}
-                <p><button class="main">Save policy</button></p></form>
+                <form method="post" action="inline-policy-save" class="stack">{}{}{}
+                <p><button class="primary">Save policy</button></p></form>
                 """,
                         holder.link(),
                         holder.name(),
@@ -180,7 +180,7 @@ final class AttachedPolicyPages {
         PolicyHolder holder = PolicyHolder.ofForm(context);
         String policy = context.required("policy");
         String document = context.required("document");
-        context.audit("inline policy " + policy + " of " + holder + " saved: " + document);
+        context.audit("inline policy " + policy + " for " + holder + " saved: " + document);
         iam.call(
                 context,
                 "Put" + holder.kind() + "Policy",
@@ -196,7 +196,7 @@ final class AttachedPolicyPages {
     private Response delete(PageContext context) throws IOException {
         PolicyHolder holder = PolicyHolder.ofForm(context);
         String policy = context.required("policy");
-        context.audit("inline policy " + policy + " of " + holder + " deleted; previous document: "
+        context.audit("inline policy " + policy + " for " + holder + " deleted; previous document: "
                 + document(context, holder, policy));
         iam.call(context, "Delete" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy);
         return context.done("Inline policy deleted.", holder.link());

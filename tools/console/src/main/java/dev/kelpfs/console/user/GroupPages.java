@@ -29,8 +29,8 @@ final class GroupPages {
                 Page.of("group", "", this::show),
                 Page.of("group-create", "", this::create),
                 Page.of("group-delete", "", this::delete),
-                Page.of("group-join", "", this::join),
-                Page.of("group-leave", "", this::leave));
+                Page.of("group-add-user", "", this::join),
+                Page.of("group-remove-user", "", this::leave));
     }
 
     static String link(String group) {
@@ -52,7 +52,7 @@ final class GroupPages {
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a></ol></nav>
                 <form method="post" action="group-create" class="line"><input name="name" required maxlength="128"
                 pattern="[A-Za-z0-9_+=,.@\\-]+" placeholder="Group name" aria-label="Group name" spellcheck="false">
-                <button class="main">Create group</button></form>
+                <button class="primary">Create group</button></form>
                 {}{}
                 """,
                         Table.of("Groups", List.of("Name"), rows, "No groups yet."),
@@ -67,7 +67,7 @@ final class GroupPages {
         for (Part user : group.members("Users")) {
             String member = user.text("UserName");
             rows.add(Html.of("""
-                    <tr><th scope="row"><a href="{}">{}</a><td><form method="post" action="group-leave" class="line tight">
+                    <tr><th scope="row"><a href="{}">{}</a><td><form method="post" action="group-remove-user" class="line tight">
                     <input type="hidden" name="group" value="{}"><input type="hidden" name="user" value="{}"><button>Remove</button></form>
                     """, UserPages.link(member), member, name, member));
         }
@@ -79,7 +79,7 @@ final class GroupPages {
                         """
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a><li><a href="groups">Groups</a></ol></nav>
                 <section><h2>Members</h2>{}{}
-                <form method="post" action="group-join" class="line"><input type="hidden" name="group" value="{}">
+                <form method="post" action="group-add-user" class="line"><input type="hidden" name="group" value="{}">
                 <input name="user" required placeholder="User name" aria-label="User name" spellcheck="false">
                 <button>Add user</button></form></section>
                 {}

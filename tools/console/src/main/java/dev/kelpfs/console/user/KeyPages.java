@@ -36,7 +36,7 @@ final class KeyPages {
                     <tr><th scope="row"><code>{}</code><td>{}<td>{}<td>{}
                     """,
                     id,
-                    Table.state(isActive ? "good" : "fair", isActive ? "Active" : "Inactive"),
+                    Table.state(isActive ? "good" : "warning", isActive ? "Active" : "Inactive"),
                     lastUse(context, id),
                     Html.of("""
                     <form method="post" action="key-change" class="line tight">
@@ -58,7 +58,7 @@ final class KeyPages {
                         "No access keys. " + user + " cannot log in without one."),
                 Html.of("""
                 <form method="post" action="key-create"><input type="hidden" name="user" value="{}">
-                <button class="main">Create access key</button>
+                <button class="primary">Create access key</button>
                 </form>""", user).when(context.session().mayAnywhere("iam:CreateAccessKey")));
     }
 
@@ -66,7 +66,7 @@ final class KeyPages {
         try {
             String time = iam.call(context, "GetAccessKeyLastUsed", "AccessKeyId", key)
                     .text("LastUsedDate");
-            return time.isEmpty() ? Html.of("<span class=\"quiet\">Never</span>") : Amounts.time(Instant.parse(time));
+            return time.isEmpty() ? Html.of("<span class=\"muted\">Never</span>") : Amounts.time(Instant.parse(time));
         } catch (HttpException e) {
             return Html.of("–");
         }
@@ -84,7 +84,7 @@ final class KeyPages {
                 "",
                 Html.of("""
                 <p><strong>Save the secret key now. You cannot view it again later.</strong></p>
-                <dl class="facts"><dt>Access key<dd><code>{}</code><dt>Secret key<dd><code>{}</code></dl>
+                <dl class="properties"><dt>Access key<dd><code>{}</code><dt>Secret key<dd><code>{}</code></dl>
                 <h2>Environment variables</h2><pre tabindex="0" aria-label="Environment variables">export AWS_ACCESS_KEY_ID={}
                 export AWS_SECRET_ACCESS_KEY={}
                 export AWS_DEFAULT_REGION=us-east-1</pre>
@@ -106,10 +106,17 @@ final class KeyPages {
                     400,
                     "you cannot modify the access key that you are logged in with;"
                             + " log in with a different key first");
-        context.audit("access key " + key + " of user " + user + ": " + to);
+        String outcome =
+                switch (to) {
+                    case "Active" -> "activated";
+                    case "Inactive" -> "deactivated";
+                    case "Deleted" -> "deleted";
+                    default -> throw new HttpException(400, "status must be Active, Inactive or Deleted, got " + to);
+                };
+        context.audit("access key " + key + " " + outcome + " for user " + user);
         if (to.equals("Deleted")) iam.call(context, "DeleteAccessKey", "UserName", user, "AccessKeyId", key);
         else iam.call(context, "UpdateAccessKey", "UserName", user, "AccessKeyId", key, "Status", to);
         return context.done(
-                to.equals("Active") ? "Access key activated." : "Access key revoked.", UserPages.link(user));
+                "Access key " + outcome + ".", UserPages.link(user));
     }
 }

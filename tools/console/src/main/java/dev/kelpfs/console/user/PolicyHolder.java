@@ -21,7 +21,7 @@ record PolicyHolder(String kind, String name) {
 
     /** Returns the holder that the submitted form refers to. */
     static PolicyHolder ofForm(PageContext context) throws IOException {
-        return new PolicyHolder(context.required("kind"), context.required("holder"));
+        return new PolicyHolder(context.required("kind"), context.required("principal"));
     }
 
     /** Returns the IAM parameter that carries the holder's name. */

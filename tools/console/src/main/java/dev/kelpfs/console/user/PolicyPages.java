@@ -43,7 +43,7 @@ final class PolicyPages {
                 Page.of("policies", "", this::list),
                 Page.of("policy", "", this::show),
                 Page.of("policy-create", "", this::create),
-                Page.of("policy-store", "", this::store),
+                Page.of("policy-save", "", this::store),
                 Page.of("policy-delete", "", this::delete));
     }
 
@@ -75,7 +75,7 @@ final class PolicyPages {
                     link(arn),
                     policy.text("PolicyName"),
                     isBuiltIn(arn)
-                            ? Html.of("<span class=\"quiet\">Built-in</span>")
+                            ? Html.of("<span class=\"muted\">Built-in</span>")
                             : Amounts.time(Instant.parse(policy.text("UpdateDate")))));
         }
         String next = page.text("Marker");
@@ -87,7 +87,7 @@ final class PolicyPages {
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a></ol></nav>
                 {}{}
                 <section><h2>Create policy</h2><form method="post" action="policy-create" class="stack">{}{}
-                <p><button class="main">Save policy</button></p></form></section>
+                <p><button class="primary">Save policy</button></p></form></section>
                 """,
                         Table.of("Policies", List.of("Name", "Last modified"), rows, "No policies yet."),
                         Table.more(PageLinks.to("policies", "after", next), "Next page")
@@ -112,8 +112,8 @@ final class PolicyPages {
             holders.add(holder(new PolicyHolder(PolicyHolder.GROUP, group.text("GroupName"))));
         }
         Html change = Html.of("""
-                <form method="post" action="policy-store" class="stack"><input type="hidden" name="arn" value="{}">{}
-                <p><button class="main">Save policy</button></p></form>
+                <form method="post" action="policy-save" class="stack"><input type="hidden" name="arn" value="{}">{}
+                <p><button class="primary">Save policy</button></p></form>
                 <details class="menu danger"><summary>Delete policy</summary><form method="post" action="policy-delete" class="stack">
                 <input type="hidden" name="arn" value="{}"><p>Detach the policy from all users and groups first.</p>
                 <button class="danger">Delete</button></form></details>
@@ -124,7 +124,7 @@ final class PolicyPages {
                 Html.of(
                         """
                 <nav class="path" aria-label="Breadcrumb"><ol><li><a href="users">Users</a><li><a href="policies">Policies</a></ol></nav>
-                <dl class="facts"><dt>ARN<dd><code>{}</code><dt>Attached to<dd>{}</dl>
+                <dl class="properties"><dt>ARN<dd><code>{}</code><dt>Attached to<dd>{}</dl>
                 {}
                 """,
                         arn,

@@ -40,8 +40,8 @@ public final class PolicySimulatorPage {
     Html of(PageContext context, String user) throws IOException {
         String bucket = context.parameter("bucket");
         return Html.of("""
-                <section id="rights"><h2>Policy simulator for {}</h2>
-                <form method="get" action="user#rights" class="line"><input type="hidden" name="name" value="{}">
+                <section id="simulator"><h2>Policy simulator for {}</h2>
+                <form method="get" action="user#simulator" class="line"><input type="hidden" name="name" value="{}">
                 <input name="bucket" value="{}" required placeholder="Bucket" aria-label="Bucket" spellcheck="false">
                 <button>Run simulation</button>
                 </form>{}</section>
@@ -67,15 +67,15 @@ public final class PolicySimulatorPage {
             boolean isAllowed = result.text("EvalDecision").equals("allowed");
             String reason = result.text("SourcePolicyId");
             rows.add(Html.of(
-                    "<tr><th scope=\"row\">{}<td>{}<td class=\"quiet\">{}",
+                    "<tr><th scope=\"row\">{}<td>{}<td class=\"muted\">{}",
                     check.getFirst(),
-                    Table.state(isAllowed ? "good" : "bad", isAllowed ? "Decision" : "Denied"),
+                    Table.state(isAllowed ? "good" : "bad", isAllowed ? "Allowed" : "Denied"),
                     reason.isEmpty()
                             ? isAllowed
                                     ? "Allowed by the user's configured actions"
                                     : "Implicitly denied (no matching statement)"
-                            : reason));
+                            : reason.replace("ResourcePolicy", "Bucket policy")));
         }
-        return Table.of("Simulation results", List.of("Action", "Allowed", "Reason"), rows, "");
+        return Table.of("Simulation results", List.of("Action", "Decision", "Reason"), rows, "");
     }
 }

@@ -25,7 +25,7 @@ public final class SessionPages {
     }
 
     public List<Page> all() {
-        return List.of(Page.of(PATH, "", this::list), Page.of("session-end", "", this::end));
+        return List.of(Page.of(PATH, "", this::list), Page.of("session-revoke", "", this::end));
     }
 
     private static boolean seesAll(LoginSession session) {
@@ -48,8 +48,8 @@ public final class SessionPages {
                 Html.of(
                         """
                 {}{}
-                <p class="quiet">Sessions expire after 12 hours, after 1 hour of inactivity,
-                or when their access key is revoked.</p>
+                <p class="muted">Sessions expire after 12 hours, after 1 hour of inactivity,
+                or when their access key is deactivated or deleted.</p>
                 """,
                         Table.of(
                                 "Sessions",
@@ -66,7 +66,7 @@ public final class SessionPages {
     private static Html row(ConsoleSession session, boolean isCurrent) {
         return Html.of(
                 """
-                <tr><th scope="row">{}<td>{}<td>{} <span class="quiet">{}</span><td>{}<td>{}<td>{}
+                <tr><th scope="row">{}<td>{}<td>{} <span class="muted">{}</span><td>{}<td>{}<td>{}
                 """,
                 session.user(),
                 isCurrent ? "Current session" : Amounts.time(session.used()),
@@ -75,7 +75,7 @@ public final class SessionPages {
                 session.loginMethod(),
                 Amounts.time(session.started()),
                 Html.of("""
-                <form method="post" action="session-end"><input type="hidden" name="id" value="{}"><button
+                <form method="post" action="session-revoke"><input type="hidden" name="id" value="{}"><button
                 class="danger" aria-label="Revoke session for {} from {}">Revoke</button></form>
                 """, session.id(), session.user(), session.origin().address())
                         .when(!isCurrent));

@@ -122,7 +122,7 @@ public final class UserPages {
                 <form method="post" action="user-create" class="line"><input name="name" required maxlength="64"
                 pattern="[A-Za-z0-9_+=,.@\\-]+"
                  placeholder="User name" aria-label="User name" spellcheck="false">
-                <label>Permissions <select name="role">{}</select></label><button class="main">Create user</button></form>
+                <label>Permissions <select name="role">{}</select></label><button class="primary">Create user</button></form>
                 """,
                 Html.join(ROLES.entrySet().stream()
                         .map(role -> Html.of("<option value=\"{}\">{}", role.getKey(), role.getValue()))));
@@ -194,7 +194,7 @@ public final class UserPages {
                 Html.of(
                         """
                 {}
-                <dl class="facts"><dt>Groups<dd>{}{}</dl>
+                <dl class="properties"><dt>Groups<dd>{}{}</dl>
                 {}
                 {}
                 {}
@@ -212,7 +212,7 @@ public final class UserPages {
                         Html.of("""
                 <details class="menu danger"><summary>Delete user</summary><form method="post" action="user-delete" class="stack">
                 <input type="hidden" name="name" value="{}">
-                <p>Applications using access keys for {} will lose access immediately.</p>
+                <p>Applications that use access keys belonging to {} will lose access immediately.</p>
                 <button class="danger">Delete {}</button></form></details>
                 """, name, name, name)
                                 .when(!name.equals(ownName(session)) && session.mayAnywhere("iam:DeleteUser"))));

@@ -7,7 +7,7 @@ import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.why.Check.Remedy;
-import dev.kelpfs.console.work.JobPages;
+import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.http.HttpException;
@@ -25,7 +25,7 @@ public final class WhyPage {
     }
 
     public Page page() {
-        return Page.of("why", "Write diagnostics", Permission.READ, this::show);
+        return Page.of("diagnostics", "Write diagnostics", Permission.READ, this::show);
     }
 
     /** Parses user input: a name such as {@code photos} is a bucket, and anything starting with a slash is a path. */
@@ -34,29 +34,29 @@ public final class WhyPage {
     }
 
     private Response show(PageContext context) throws IOException {
-        String where = context.parameter("where");
+        String target = context.parameter("target");
         String user = context.parameter("user");
         return context.show(
                 "Write diagnostics",
                 "",
                 Html.of(
                         """
-                <form method="get" action="why" class="line">
-                <input name="where" value="{}" required placeholder="Bucket, path (e.g. /buckets/a/b.txt) or request ID"
+                <form method="get" action="diagnostics" class="line">
+                <input name="target" value="{}" required placeholder="Bucket, path (e.g. /buckets/a/b.txt) or request ID"
                 aria-label="Bucket, path or request ID" spellcheck="false">
                 <input name="user" value="{}" placeholder="User (optional, to check permissions)" aria-label="User" spellcheck="false">
-                <button class="main">Run checks</button></form>
+                <button class="primary">Run checks</button></form>
                 {}
                 """,
-                        where,
+                        target,
                         user,
-                        where.isEmpty()
+                        target.isEmpty()
                                 ? Html.of(
-                                        "<p class=\"quiet\">Find out why a write fails. Checks run in the same order as"
+                                        "<p class=\"muted\">Find out why a write fails. Checks run in the same order as"
                                                 + " for a real write.</p>")
-                                : RejectedRequest.isId(where)
-                                        ? ofRequest(context.session(), where)
-                                        : findings(context.session(), where, user)));
+                                : RejectedRequest.isId(target)
+                                        ? ofRequest(context.session(), target)
+                                        : findings(context.session(), target, user)));
     }
 
     private Html ofRequest(LoginSession session, String id) throws IOException {
@@ -77,15 +77,15 @@ public final class WhyPage {
                         rejected.get().who()));
     }
 
-    private Html findings(LoginSession session, String where, String user) throws IOException {
+    private Html findings(LoginSession session, String target, String user) throws IOException {
         try {
-            return findings(session, checks.of(path(where), user), where, user);
+            return findings(session, checks.of(path(target), user), target, user);
         } catch (EntryPathException e) {
             throw new HttpException(400, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Html findings(LoginSession session, List<Check> found, String where, String user) {
+    private static Html findings(LoginSession session, List<Check> found, String target, String user) {
         Optional<Check> first = found.stream()
                 .filter(check -> check.verdict() == Check.Verdict.BAD)
                 .findFirst();
@@ -97,7 +97,7 @@ public final class WhyPage {
                 """,
                 first.isPresent() ? "bad" : "good",
                 first.map(check -> "Write blocked: " + check.reason()).orElse("All checks passed"),
-                first.map(Check::nextStep).orElse("Writes to " + where + " should succeed."),
+                first.map(check -> check.nextStep() + ".").orElse("Writes to " + target + " should succeed."),
                 first.flatMap(Check::remedy)
                         .map(remedy -> button(session, remedy))
                         .orElse(Html.NONE),
@@ -109,11 +109,11 @@ public final class WhyPage {
                                 switch (check.verdict()) {
                                     case GOOD -> "good";
                                     case BAD -> "bad";
-                                    case UNKNOWN -> "fair";
+                                    case UNKNOWN -> "warning";
                                 },
                                 check.verdict().text(),
                                 check.reason()))),
-                command(where, user));
+                command(target, user));
     }
 
     private static Html button(LoginSession session, Remedy remedy) {
@@ -126,8 +126,8 @@ public final class WhyPage {
         };
     }
 
-    private static Html command(String where, String user) {
-        String path = PageContext.command("weed why -path=", where);
+    private static Html command(String target, String user) {
+        String path = PageContext.command("weed why -path=", target);
         String userFlag = user.isEmpty() ? "" : PageContext.command(" -user=", user);
         return Html.of("<p class=\"command\">Equivalent CLI command: <code>{}{}</code></p>", path, userFlag)
                 .when(!path.isEmpty() && user.isEmpty() == userFlag.isEmpty());

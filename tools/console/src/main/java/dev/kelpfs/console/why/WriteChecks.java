@@ -10,7 +10,7 @@ import dev.kelpfs.console.cluster.Sizes;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.why.Check.Remedy;
-import dev.kelpfs.console.work.JobPages;
+import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.ActionKind;
@@ -123,8 +123,8 @@ public final class WriteChecks {
         String prefix = rule.getLocationPrefix();
         Check found = Check.bad(
                 question,
-                "the rule for " + prefix + " is read-only",
-                "fs.configure -locationPrefix=" + prefix + " -readOnly=false -apply");
+                "a path rule makes " + prefix + " read-only",
+                "Run fs.configure -locationPrefix=" + prefix + " -readOnly=false -apply in weed shell");
         return prefix.matches(JobPages.PATH)
                 ? found.with(new Remedy.Run("Make path writable", "writable-path", "path", prefix))
                 : found;
@@ -192,7 +192,7 @@ public final class WriteChecks {
         Optional<Policy.Reason> permit = isCrossAccount ? own : own.or(() -> fromBucketPolicy);
         if (permit.isPresent()) return List.of(known, Check.good(question, "allowed by " + permit.get()));
         if (identity.isAllowed(ActionKind.WRITE, bucket.get(), key))
-            return List.of(known, Check.good(question, "user " + user + " has the Write action"));
+            return List.of(known, Check.good(question, "user " + user + " has Write permission"));
         return List.of(
                 known,
                 Check.bad(
@@ -209,10 +209,10 @@ public final class WriteChecks {
         return document.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        Policy.stored(document.toStringUtf8(), problem -> {}).named("the bucket"));
+                        Policy.stored(document.toStringUtf8(), problem -> {}).named("for bucket " + bucket.orElseThrow().getName()));
     }
 
-    /** Returns the storage rule that applies to the path, which is the one with the longest prefix. */
+    /** Returns the matching path rule. Read-only rules take precedence, then the longest prefix. */
     private PathConf rule(EntryPath path) throws IOException {
         Optional<Entry> file = files.find(RULES);
         if (file.isEmpty()) return PathConf.getDefaultInstance();
@@ -242,14 +242,14 @@ public final class WriteChecks {
         } catch (ServerCallException e) {
             return Check.unknown(question, "cannot get the bucket size from the masters: " + e.getMessage());
         }
-        String of = Amounts.bytes(used) + " of " + Amounts.bytes(bucket.getQuota()) + " used";
+        String usage = Amounts.bytes(used) + " of " + Amounts.bytes(bucket.getQuota()) + " used";
         return used < bucket.getQuota()
-                ? Check.good(question, of)
+                ? Check.good(question, usage)
                 : Check.bad(
                                 question,
-                                of,
+                                "the bucket has reached its quota (" + usage + ")",
                                 "Delete objects, or raise the quota with s3.bucket.quota -name=" + bucket.getName()
-                                        + " -sizeMB=…")
+                                        + " -sizeMB=… in weed shell")
                         .with(settings(bucket.getName()));
     }
 

@@ -1,4 +1,4 @@
-package dev.kelpfs.console.work;
+package dev.kelpfs.console.jobs;
 
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
@@ -33,10 +33,10 @@ final class RepairTable {
                     .filter(repair -> repair.state().equals(state))
                     .forEach(repair -> rows.add(row(repair, mayRepair)));
         }
-        Html held = Html.join(health.repairs().stream()
+        Html paused = Html.join(health.repairs().stream()
                 .filter(kind -> !kind.getPaused().isEmpty())
                 .map(kind -> Html.of(
-                        "<p class=\"problem\">{} are not being repaired: {}.</p>", kind.getWhat(), kind.getPaused())));
+                        "<p class=\"problem\">{} is paused: {}.</p>", title(kind), kind.getPaused())));
         return Html.of(
                 """
                 <section><h2>Automatic repairs</h2>
@@ -44,13 +44,22 @@ final class RepairTable {
                 {}{}{}</section>
                 """,
                 backlog(health, repairs),
-                held,
+                paused,
                 controls(health).when(mayRepair),
                 Table.of(
                         "Automatic repairs",
                         List.of("Status", "Description", "Progress", "-Actions"),
                         rows,
                         "No repairs needed."));
+    }
+
+    /** Returns the display name of a repair type, which the master identifies by the volumes it covers. */
+    private static String title(AutomaticRepair kind) {
+        return switch (kind.getWhat()) {
+            case "Replicated volumes" -> "Replica repair";
+            case "Erasure-coded volumes" -> "EC shard repair";
+            default -> kind.getWhat() + ": repair";
+        };
     }
 
     /** Renders the size of the backlog and the estimated time to clear it at the current rate. */
@@ -68,7 +77,7 @@ final class RepairTable {
         long speed = repairs.stream().mapToLong(RepairRow::bytesPerSecond).sum();
         return Html.of(
                 " {}{}.",
-                Amounts.count(waiting, "more repair") + (waiting == 1 ? " pending" : " pending"),
+                Amounts.count(waiting, "repair") + (waiting == 1 ? " is queued" : " are queued"),
                 speed == 0
                         ? ""
                         : "; about " + Amounts.span(Duration.ofSeconds(bytes / speed))
@@ -93,12 +102,13 @@ final class RepairTable {
     private static Html row(RepairRow repair, boolean mayRepair) {
         Html time = repair.time().isEmpty() ? Html.NONE : Html.of(" {}", Amounts.time(Instant.parse(repair.time())));
         Html state = switch (repair.state()) {
-            case "running" -> Table.state("fair", "Running");
-            case "waiting" -> Table.state("fair", repair.first() ? "Next in queue" : "Pending");
-            case "postponed" -> Table.state("fair", "Postponed until");
+            case "running" -> Table.state("warning", "Running");
+            case "waiting" -> Table.state("warning", repair.first() ? "Next in queue" : "Queued");
+            case "postponed" -> Table.state("warning", "Postponed until");
             case "done" -> Table.state("good", "Completed");
-            case "cancelled" -> Table.state("fair", "Canceled");
-            default -> Table.state("bad", repair.state());
+            case "cancelled" -> Table.state("warning", "Canceled");
+            case "failed" -> Table.state("bad", "Failed");
+                    default -> Table.state("bad", repair.state());
         };
         Html actions = switch (repair.state()) {
             case "running" -> button("cancel", "Cancel", repair.volume());
@@ -123,7 +133,7 @@ final class RepairTable {
         if (!repair.state().equals("running")) return Amounts.size(repair.bytes());
         return Html.of(
                 """
-                <meter min="0" max="{}" value="{}" aria-label="{} copied"></meter> <span class="whole">{} of {}{}{}</span>
+                <meter min="0" max="{}" value="{}" aria-label="{} copied"></meter> <span class="nowrap">{} of {}{}{}</span>
                 """,
                 repair.bytes(),
                 repair.copied(),

@@ -1,4 +1,4 @@
-package dev.kelpfs.console.work;
+package dev.kelpfs.console.jobs;
 
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
@@ -115,7 +115,7 @@ public final class JobPages {
                 throw new HttpException(400, "invalid " + value.getKey() + ": " + given);
             command = command.replace("{" + value.getKey() + "}", given);
         }
-        context.audit("started " + command);
+        context.audit("job started: " + command);
         jobs.start(command, context.session().user());
         return context.done("Job started: " + command, "repairs");
     }
@@ -163,9 +163,9 @@ public final class JobPages {
     private static Html job(Job job) {
         Html state = job.result()
                 .map(result -> Table.state(result.isDone() ? "good" : "bad", result.isDone() ? "Succeeded" : "Failed"))
-                .orElse(Table.state("fair", "Running"));
+                .orElse(Table.state("warning", "Running"));
         return Html.of("""
-                <section class="job"><h2><code>{}</code> {}</h2><p class="quiet">Started {} by {}</p>
+                <section class="job"><h2><code>{}</code> {}</h2><p class="muted">Started {} by {}</p>
                 <pre tabindex="0" aria-label="Output of job {}">{}</pre></section>
                 """, job.command(), state, Amounts.time(job.started()), job.user(), job.number(), job.text());
     }

@@ -1,4 +1,4 @@
-package dev.kelpfs.console.work;
+package dev.kelpfs.console.jobs;
 
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.login.LoginSession;

@@ -1,4 +1,4 @@
-package dev.kelpfs.console.copy;
+package dev.kelpfs.console.replication;
 
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
@@ -45,8 +45,8 @@ public final class ReplicationPage {
 
     public List<Page> all() {
         return List.of(
-                Page.of("copies", "Replication", Permission.READ, this::show),
-                Page.of("copy-change", "", Permission.REPAIR, this::change));
+                Page.of("replication", "Replication", Permission.READ, this::show),
+                Page.of("replication-change", "", Permission.REPAIR, this::change));
     }
 
     private Response show(PageContext context) throws IOException {
@@ -92,7 +92,7 @@ public final class ReplicationPage {
         boolean isLagging =
                 target.behind().filter(lag -> lag.compareTo(LAG_THRESHOLD) > 0).isPresent();
         Html state = target.problem().isEmpty()
-                ? isLagging ? Table.state("fair", "Lagging") : Table.state("good", "Up to date")
+                ? isLagging ? Table.state("warning", "Lagging") : Table.state("good", "Up to date")
                 : Html.of("{}: {}", Table.state("bad", "Stalled"), target.problem());
         return Html.of(
                 "<tr><th scope=\"row\">{}<td>{}<td>{}<td>{}<td class=\"number\">{}",
@@ -115,7 +115,7 @@ public final class ReplicationPage {
         Duration lag = Duration.ofSeconds(status.path("lagSeconds").asLong(0));
         boolean mayRepair = context.session().may(Permission.REPAIR);
         return Html.of(
-                "<tr><th scope=\"row\">{}{}<td class=\"says\">{}<td class=\"says\">{}{}<td class=\"number\">{}"
+                "<tr><th scope=\"row\">{}{}<td class=\"wrap\">{}<td class=\"wrap\">{}{}<td class=\"number\">{}"
                         + "<td class=\"number\">{}<td class=\"number\">{}<td>{}",
                 status.path("source").asString(""),
                 status.path("source").asString("").startsWith("/")
@@ -131,15 +131,15 @@ public final class ReplicationPage {
     }
 
     private static Html actions(String name, JsonNode status, Duration reportAge) {
-        Html forget = Html.of("<button name=\"to\" value=\"forget\">Remove</button>")
+        Html remove = Html.of("<button name=\"to\" value=\"remove\">Remove</button>")
                 .when(reportAge.compareTo(STALE_AFTER) > 0);
         Html retry = Html.of("<button name=\"to\" value=\"retry\">Retry</button>")
                 .when(status.path("failedPaths").asLong(0) > 0);
         boolean isPaused = status.path("paused").asBoolean(false);
         return Html.of("""
-                <form method="post" action="copy-change" class="line tight"><input type="hidden" name="copy" value="{}">
+                <form method="post" action="replication-change" class="line tight"><input type="hidden" name="job" value="{}">
                 <button name="to" value="{}">{}</button>{}{}</form>
-                """, name, isPaused ? "continue" : "pause", isPaused ? "Resume" : "Pause", retry, forget);
+                """, name, isPaused ? "resume" : "pause", isPaused ? "Resume" : "Pause", retry, remove);
     }
 
     /** Renders the failed paths, each with a button to skip the path until it changes again. */
@@ -149,7 +149,7 @@ public final class ReplicationPage {
             String path = failure.path("path").asString("");
             forms.add(Html.of(
                     """
-                    <form method="post" action="copy-change" class="stack"><input type="hidden" name="copy" value="{}">
+                    <form method="post" action="replication-change" class="stack"><input type="hidden" name="job" value="{}">
                     <input type="hidden" name="path" value="{}"><p>{}: {}</p>
                     <p><button name="to" value="skip">Skip until next change</button></p></form>
                     """,
@@ -163,7 +163,7 @@ public final class ReplicationPage {
     }
 
     private Response change(PageContext context) throws IOException {
-        String name = context.required("copy");
+        String name = context.required("job");
         String to = context.required("to");
         EntryPath report = ReportFiles.DIRECTORY.child(name);
         if (!name.endsWith(ReportFiles.SUFFIX) || files.find(report).isEmpty())
@@ -171,31 +171,38 @@ public final class ReplicationPage {
         EntryPath path = DesiredState.path(name);
         DesiredState before =
                 files.find(path).map(Entry::getContent).map(DesiredState::parse).orElse(DesiredState.DEFAULT);
-        context.audit("replication job " + name + ": " + to);
+        String job = "replication job " + name;
         switch (to) {
-            case "pause" -> store(path, new DesiredState(true, before.retried(), before.skipped()), context.now());
-            case "continue" -> store(path, new DesiredState(false, before.retried(), before.skipped()), context.now());
-            case "retry" ->
+            case "pause", "resume" -> {
+                boolean isPaused = to.equals("pause");
+                context.audit(job + (isPaused ? " paused" : " resumed"));
+                store(path, new DesiredState(isPaused, before.retried(), before.skipped()), context.now());
+            }
+            case "retry" -> {
+                context.audit("failed paths retried for " + job);
                 store(path, new DesiredState(before.isPaused(), context.now(), before.skipped()), context.now());
+            }
             case "skip" -> {
                 String failed = PageLinks.key(context.required("path"));
-                context.audit("replication job " + name + ": skip " + failed);
+                context.audit("path " + failed + " skipped for " + job);
                 store(path, before.skipping(failed, context.now()), context.now());
             }
-            case "forget" ->
+            case "remove" -> {
+                context.audit(job + " removed");
                 files.change(List.of(report, path), changes -> {
                     changes.delete(report);
                     if (changes.find(path).isPresent()) changes.delete(path);
                     return path;
                 });
+            }
             default ->
-                throw new HttpException(400, "the action must be pause, continue, retry, skip or forget, got " + to);
+                throw new HttpException(400, "the action must be pause, resume, retry, skip or remove, got " + to);
         }
         return context.done(
-                to.equals("forget")
+                to.equals("remove")
                         ? "Replication job removed. It will reappear if it runs again."
                         : "Request submitted. The replication job will apply it within a few seconds.",
-                "copies");
+                "replication");
     }
 
     private void store(EntryPath path, DesiredState desired, Instant now) throws IOException {
@@ -220,14 +227,14 @@ public final class ReplicationPage {
      */
     private static Html state(JsonNode status, Duration reportAge, Duration lag, boolean hasMenu) {
         if (reportAge.compareTo(STALE_AFTER) > 0) return Table.state("bad", "No report for " + Amounts.span(reportAge));
-        if (status.path("paused").asBoolean(false)) return Table.state("fair", "Paused");
+        if (status.path("paused").asBoolean(false)) return Table.state("warning", "Paused");
         String problem = status.path("waitsFor").asString("");
         if (!problem.isEmpty()) return Html.of("{}: {}", Table.state("bad", "Stalled"), problem);
         long failed = status.path("failedPaths").asLong(0);
         if (failed > 0) {
             JsonNode first = status.path("failures").path(0);
-            Html count = Table.state("fair", Amounts.count(failed, "path") + " failed");
-            return hasMenu && !first.isMissingNode()
+            Html count = Table.state("warning", Amounts.count(failed, "path") + " failed");
+            return hasMenu || first.isMissingNode()
                     ? count
                     : Html.of(
                             "{}, including {}: {}",
@@ -235,6 +242,6 @@ public final class ReplicationPage {
                             first.path("path").asString(""),
                             first.path("reason").asString(""));
         }
-        return lag.compareTo(LAG_THRESHOLD) > 0 ? Table.state("fair", "Lagging") : Table.state("good", "Up to date");
+        return lag.compareTo(LAG_THRESHOLD) > 0 ? Table.state("warning", "Lagging") : Table.state("good", "Up to date");
     }
 }

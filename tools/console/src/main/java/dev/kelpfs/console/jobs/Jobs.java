@@ -1,4 +1,4 @@
-package dev.kelpfs.console.work;
+package dev.kelpfs.console.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package dev.kelpfs.console.work;
+package dev.kelpfs.console.jobs;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
