@@ -137,7 +137,7 @@ public final class ReplicationPage {
                 .when(status.path("failedPaths").asLong(0) > 0);
         boolean isPaused = status.path("paused").asBoolean(false);
         return Html.of("""
-                <form method="post" action="replication-change" class="line tight"><input type="hidden" name="job" value="{}">
+                <form method="post" action="replication-change" class="actions"><input type="hidden" name="job" value="{}">
                 <button name="to" value="{}">{}</button>{}{}</form>
                 """, name, isPaused ? "resume" : "pause", isPaused ? "Resume" : "Pause", retry, remove);
     }
@@ -171,7 +171,7 @@ public final class ReplicationPage {
         EntryPath path = DesiredState.path(name);
         DesiredState before =
                 files.find(path).map(Entry::getContent).map(DesiredState::parse).orElse(DesiredState.DEFAULT);
-        String job = "replication job " + name;
+        String job = "replication job " + name.substring(0, name.length() - ReportFiles.SUFFIX.length());
         switch (to) {
             case "pause", "resume" -> {
                 boolean isPaused = to.equals("pause");

@@ -143,7 +143,7 @@ public final class UserPages {
         String name = context.required("name");
         String role = context.required("role");
         if (!ROLES.containsKey(role)) throw new HttpException(400, "unknown role " + role);
-        context.audit("user " + name + " created with permissions: " + ROLES.get(role));
+        context.audit("user " + name + " created; permissions: " + role);
         iam.call(context, "CreateUser", "UserName", name);
         switch (role) {
             case "writer" -> attach(context, name, "AmazonS3FullAccess");
