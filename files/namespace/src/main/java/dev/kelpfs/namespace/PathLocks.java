@@ -189,7 +189,7 @@ final class PathLocks {
 
     private boolean take(String key, boolean exclusive, Duration limit, List<Acquired> taken)
             throws InterruptedException {
-        Node node = nodes.compute(key, (unused, known) -> {
+        Node node = nodes.compute(key, (_, known) -> {
             Node used = known == null ? new Node() : known;
             used.users++;
             return used;
@@ -206,7 +206,7 @@ final class PathLocks {
     }
 
     private void leave(String key) {
-        nodes.computeIfPresent(key, (unused, node) -> --node.users == 0 ? null : node);
+        nodes.computeIfPresent(key, (_, node) -> --node.users == 0 ? null : node);
     }
 
     /** A set of held locks. Not thread-safe. */

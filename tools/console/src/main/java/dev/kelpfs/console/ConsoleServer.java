@@ -27,8 +27,8 @@ import dev.kelpfs.console.provider.ProviderLogins;
 import dev.kelpfs.console.provider.ProviderPages;
 import dev.kelpfs.console.user.SessionPages;
 import dev.kelpfs.console.user.UserPages;
-import dev.kelpfs.console.why.WhyPage;
-import dev.kelpfs.console.why.WriteChecks;
+import dev.kelpfs.console.diagnostics.DiagnosticsPage;
+import dev.kelpfs.console.diagnostics.WriteChecks;
 import dev.kelpfs.console.jobs.Job;
 import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.console.jobs.Jobs;
@@ -230,7 +230,7 @@ public final class ConsoleServer {
         pages.add(new SearchPage(storage, users, cluster).page());
         pages.addAll(new ReplicationPage(files).all());
         pages.addAll(new EventPages(events).all());
-        pages.add(new WhyPage(new WriteChecks(files, identities, masters)).page());
+        pages.add(new DiagnosticsPage(new WriteChecks(files, identities, masters)).page());
         LoginPages logins = new LoginPages(
                 sessions,
                 new ProviderPages(

@@ -8,7 +8,7 @@ import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.user.UserPages;
-import dev.kelpfs.console.why.RejectedRequest;
+import dev.kelpfs.console.diagnostics.RejectedRequest;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.shell.topology.NodeView;

@@ -128,7 +128,7 @@ public final class AutomaticAdmission {
                 + (wasRemoved
                         ? " was removed and is no longer a member:"
                         : " is neither a member nor listed in the leader's -peers:")
-                + (wasRemoved ? " cluster " : " cluster ") + log.read(MasterState::clusterId) + " has members "
+                + " cluster " + log.read(MasterState::clusterId) + " has members "
                 + log.members().stream().map(member -> member.address().http()).toList() + " and leader "
                 + log.self().address().http() + ". To admit this master, run cluster.raft.add -id=" + newcomer.http()
                 + " in weed shell; otherwise stop it";

@@ -57,7 +57,7 @@ final class EntryTransaction {
             StreamObserver<TransactionResponse> responses,
             Executor threads) {
         EntryTransaction transaction = new EntryTransaction(namespace, manifestWriter, responses);
-        threads.execute(() -> CallCompletion.stream(transaction.out, unused -> transaction.run()));
+        threads.execute(() -> CallCompletion.stream(transaction.out, _ -> transaction.run()));
         return transaction.requests;
     }
 

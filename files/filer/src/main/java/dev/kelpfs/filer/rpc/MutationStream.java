@@ -52,7 +52,7 @@ final class MutationStream {
             StreamObserver<StreamMutateEntryResponse> responses,
             Executor threads) {
         MutationStream stream = new MutationStream(entries, listings, responses);
-        threads.execute(() -> CallCompletion.stream(stream.out, unused -> stream.run()));
+        threads.execute(() -> CallCompletion.stream(stream.out, _ -> stream.run()));
         return stream.requests;
     }
 

@@ -91,7 +91,7 @@ public final class FileIdLeases implements AutoCloseable {
     Assignment next(Placement placement, int bytes) throws IOException {
         if (bytes > SMALL_BYTES) return reserve(placement, 1).getFirst();
         if (leases.size() >= MAX_PLACEMENTS && !leases.containsKey(placement)) close();
-        Lease lease = leases.computeIfAbsent(placement, unused -> new Lease());
+        Lease lease = leases.computeIfAbsent(placement, _ -> new Lease());
         if (lease.hasTokens) {
             // Assign outside the lock so that concurrent uploads are not serialized.
             Assignment single = reserve(placement, 1).getFirst();

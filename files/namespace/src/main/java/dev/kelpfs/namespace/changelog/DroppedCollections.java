@@ -45,7 +45,7 @@ public final class DroppedCollections {
     void add(String name, long nowNanos) {
         if (!isFollowed) return;
         dropTimes.put(name, nowNanos);
-        pending.computeIfAbsent(name, unused -> new CompletableFuture<>());
+        pending.computeIfAbsent(name, _ -> new CompletableFuture<>());
     }
 
     /** Returns whether a collection, and the data in it, was dropped after the given time. */

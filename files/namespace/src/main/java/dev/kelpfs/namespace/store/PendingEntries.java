@@ -37,7 +37,7 @@ public final class PendingEntries implements EntryReader {
      */
     public void set(EntryPath path, Optional<Entry> entry) {
         directories
-                .computeIfAbsent(path.parent(), unused -> new TreeMap<>(NameOrder.BY_BYTES))
+                .computeIfAbsent(path.parent(), _ -> new TreeMap<>(NameOrder.BY_BYTES))
                 .put(path.name(), entry);
     }
 

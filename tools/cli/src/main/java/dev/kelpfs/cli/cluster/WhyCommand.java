@@ -8,11 +8,11 @@ import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.console.why.Check;
-import dev.kelpfs.console.why.Check.Verdict;
-import dev.kelpfs.console.why.RejectedRequest;
-import dev.kelpfs.console.why.WhyPage;
-import dev.kelpfs.console.why.WriteChecks;
+import dev.kelpfs.console.diagnostics.Check;
+import dev.kelpfs.console.diagnostics.Check.Verdict;
+import dev.kelpfs.console.diagnostics.RejectedRequest;
+import dev.kelpfs.console.diagnostics.DiagnosticsPage;
+import dev.kelpfs.console.diagnostics.WriteChecks;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.json.JsonObject;
@@ -97,7 +97,7 @@ public final class WhyCommand implements Command {
         EntryPath target;
         ClientTls tls;
         try {
-            target = isRequest ? EntryPath.ROOT : WhyPage.path(path);
+            target = isRequest ? EntryPath.ROOT : DiagnosticsPage.path(path);
             tls = ClusterAccess.tls(invocation, tool::printMessage);
         } catch (EntryPathException e) {
             throw new InvalidArgumentsException("-path: " + e.getMessage());

@@ -1,4 +1,4 @@
-package dev.kelpfs.console.why;
+package dev.kelpfs.console.diagnostics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -9,7 +9,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.console.cluster.Sizes;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.why.Check.Remedy;
+import dev.kelpfs.console.diagnostics.Check.Remedy;
 import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;

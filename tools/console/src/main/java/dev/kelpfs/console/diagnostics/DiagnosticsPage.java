@@ -1,4 +1,4 @@
-package dev.kelpfs.console.why;
+package dev.kelpfs.console.diagnostics;
 
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
@@ -6,7 +6,7 @@ import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.why.Check.Remedy;
+import dev.kelpfs.console.diagnostics.Check.Remedy;
 import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
@@ -17,10 +17,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** The write diagnostics page: runs the checks for a bucket or path and an optional user. */
-public final class WhyPage {
+public final class DiagnosticsPage {
     private final WriteChecks checks;
 
-    public WhyPage(WriteChecks checks) {
+    public DiagnosticsPage(WriteChecks checks) {
         this.checks = checks;
     }
 

@@ -1,4 +1,4 @@
-package dev.kelpfs.console.why;
+package dev.kelpfs.console.diagnostics;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
