@@ -642,7 +642,7 @@ class ConsoleIT {
                             .body())
                     .contains("has no pending repair");
             assertThat(browser.send("repairs-change", "change", "pause").body())
-                    .contains("Repairs paused until", "Replica repair is paused: ", "(cluster.repairs -pause)", ">Resume repairs<");
+                    .contains("Repairs paused until", "Replica repair: all repairs paused by ", "(cluster.repairs -pause)", ">Resume repairs<");
             assertThat(browser.open("").body())
                     .contains("Repairs were paused at", "by admin, so missing replicas are not being recreated")
                     .doesNotContain("recreated automatically");

@@ -41,7 +41,7 @@ public final class FileKeys {
     private final ReentrantLock lock = new ReentrantLock();
     /** Written only while holding {@code lock}. */
     private volatile Numbering.Block current = EXHAUSTED;
-    /** The highest key that has been reserved or is being skipped. Written only while holding {@code lock}. */
+    /** The highest key reserved or seen in a heartbeat. Written only while holding {@code lock}. */
     private volatile long highWaterMark;
 
     @GuardedBy("lock")

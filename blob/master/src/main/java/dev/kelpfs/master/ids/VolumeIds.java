@@ -21,7 +21,7 @@ public final class VolumeIds {
     private static final long MAX_USABLE_ID = 0xffff_ffffL - (1 << 20);
 
     private final StateLog log;
-    /** The highest volume id that has been reserved or is being skipped. */
+    /** The highest volume id reserved or seen in a heartbeat; new ids start above it. */
     private final AtomicLong highWaterMark;
 
     private final HighWaterMarkAdvance markAdvance;

@@ -25,7 +25,7 @@ public final class NetworkLoss {
         int all = up.size() + down.size();
         if (down.size() * MAX_LOST_DIVISOR > all) {
             return Optional.of(down.size() + " of " + all
-                    + " volume servers are down (more than a third), suspected network failure;"
+                    + " volume servers are down (more than a third), which suggests a network failure;"
                     + " repair resumes when they reconnect or are removed with cluster.forget");
         }
         Set<String> lost = new HashSet<>(down);
@@ -34,7 +34,8 @@ public final class NetworkLoss {
                 .sorted()
                 .findFirst()
                 .map(center -> "all volume servers in data center " + center
-                        + " are down, suspected network failure; repair resumes when one reconnects or they are removed with"
+                        + " are down, which suggests a network failure;"
+ + " repair resumes when one reconnects or they are removed with"
                         + " cluster.forget");
     }
 }

@@ -66,7 +66,7 @@ public final class BaselineServer implements AutoCloseable {
     public static void main(String[] args) throws InterruptedException {
         InetSocketAddress listen = new InetSocketAddress(args[0], Integer.parseInt(args[1]));
         BaselineServer server = start(listen, Runtime.getRuntime().availableProcessors());
-        System.out.println("ceiling ready on " + server.address());
+        System.out.println("baseline server ready on " + server.address());
         server.channel.closeFuture().sync();
     }
 }

@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 final class MeasuredServers implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(60);
-    private static final Pattern BASELINE_READY = Pattern.compile("^ceiling ready on");
+    private static final Pattern BASELINE_READY = Pattern.compile("^baseline server ready on");
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final HttpFiles http;

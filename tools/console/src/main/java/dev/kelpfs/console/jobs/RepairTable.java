@@ -36,7 +36,7 @@ final class RepairTable {
         Html paused = Html.join(health.repairs().stream()
                 .filter(kind -> !kind.getPaused().isEmpty())
                 .map(kind -> Html.of(
-                        "<p class=\"problem\">{} is paused: {}.</p>", title(kind), kind.getPaused())));
+                        "<p class=\"problem\">{}: {}.</p>", title(kind), kind.getPaused())));
         return Html.of(
                 """
                 <section><h2>Automatic repairs</h2>

@@ -72,7 +72,7 @@ public final class PolicySimulatorPage {
                     Table.state(isAllowed ? "good" : "bad", isAllowed ? "Allowed" : "Denied"),
                     reason.isEmpty()
                             ? isAllowed
-                                    ? "Allowed by the user's configured actions"
+                                    ? "Allowed by permissions granted directly to the user"
                                     : "Implicitly denied (no matching statement)"
                             : reason.replace("ResourcePolicy", "Bucket policy")));
         }
