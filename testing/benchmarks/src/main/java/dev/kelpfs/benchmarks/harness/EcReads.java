@@ -77,7 +77,7 @@ public final class EcReads {
         boolean ended = shell.waitFor(ENCODE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         shell.destroyForcibly();
         String shellOutput = Files.readString(output);
-        if (!ended || shell.exitValue() != 0 || !shellOutput.contains("is erasure-coded"))
+        if (!ended || shell.exitValue() != 0 || !shellOutput.contains("is now erasure-coded"))
             throw new IOException("ec.encode failed: " + shellOutput);
     }
 
