@@ -18,7 +18,11 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 25
+          java-version: |
+            17
+            25
+      - name: Install clients and databases
+        run: sudo apt-get update && sudo apt-get install -y fuse3 litmus postgresql redis-server
       - name: Check that the tag matches the project version
         run: |
           version=$(sed -n 's|.*<version>\(.*\)</version>.*|\1|p' pom.xml | head -n 1)
@@ -26,7 +30,7 @@ jobs:
             echo "tag $GITHUB_REF_NAME does not match version $version in pom.xml" >&2
             exit 1
           fi
-      - run: .ci/run
+      - run: JAVA17_HOME="$JAVA_HOME_17_X64" .ci/run
       - name: Build the archives
         run: |
           ./weed package -dir="$RUNNER_TEMP/release" -deb -runtime

@@ -11,6 +11,10 @@
   <artifactId>kelp-architecture-tests</artifactId>
   <name>Kelp: architecture-tests</name>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-cli</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-cluster</artifactId></dependency>

@@ -11,6 +11,10 @@
   <artifactId>kelp-benchmarks</artifactId>
   <name>Kelp: benchmarks</name>
 
+  <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-client</artifactId></dependency>

@@ -12,6 +12,7 @@
   <name>Kelp: system-tests</name>
 
   <properties>
+    <maven.deploy.skip>true</maven.deploy.skip>
     <!-- Tests with this tag run only on request: testing/suite heavy -->
     <system.excluded>heavy</system.excluded>
   </properties>

@@ -1,5 +1,6 @@
 package dev.kelpfs.rpc;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -65,18 +66,24 @@ public final class SeaweedErrors {
     }
 
     static ErrorCode classify(String message, List<String> paths) {
-        String text = message;
-        // Mask the longest paths first, because one path may be a prefix of another.
-        for (String path : paths.stream()
-                .sorted(Comparator.comparingInt(String::length).reversed())
-                .toList()) {
-            if (path.length() > 1) text = text.replace(path, MASK);
-        }
+        // SeaweedFS joins the root directory and a name as "//name".
+        String text = message.replace("//", "/");
+        for (String path : withAncestors(paths)) text = text.replace(path, MASK);
         int unknownPath = text.indexOf('/');
         if (unknownPath >= 0) text = text.substring(0, unknownPath);
         for (Map.Entry<Pattern, ErrorCode> pattern : PATTERNS) {
             if (pattern.getKey().matcher(text).find()) return pattern.getValue();
         }
         return ErrorCode.OTHER;
+    }
+
+    /** Returns the paths and their ancestors other than the root, longest first because one may prefix another. */
+    private static List<String> withAncestors(List<String> paths) {
+        List<String> all = new ArrayList<>();
+        for (String path : paths) {
+            for (int end = path.length(); end > 1; end = path.lastIndexOf('/', end - 1)) all.add(path.substring(0, end));
+        }
+        all.sort(Comparator.comparingInt(String::length).reversed());
+        return all;
     }
 }

@@ -66,6 +66,14 @@ class ErrorCodeTest {
     }
 
     @Test
+    void masksTopLevelEntriesAndAncestors() {
+        assertThat(ofSeaweedMessage("//a not found: filer: no entry is found in filer store", "/a", "/b"))
+                .isEqualTo(ErrorCode.ENTRY_NOT_FOUND);
+        assertThat(ofSeaweedMessage("mkdir /d/p: read only: x: connection reset", "/d/p", "/d/p: read only: x/f"))
+                .isEqualTo(ErrorCode.OTHER);
+    }
+
+    @Test
     void trailerOverridesMessageAndIsFoundThroughCauses() {
         Status misleading = Status.UNKNOWN.withDescription("volume 3 not found");
         for (ErrorCode code : ErrorCode.values()) {

@@ -30,6 +30,7 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -153,13 +154,17 @@ class AccountIT {
                 IamClient other = iam(second);
                 IamClient common = iam(operator)) {
             assertThat(own.getUser().user().arn()).isEqualTo("arn:aws:iam::" + FIRST + ":root");
+            // Other tests share the cluster and may have added users to this account.
+            List<String> expected = new ArrayList<>(List.of("arn:aws:iam::" + SECOND + ":user/anna"));
+            other.listUsers().users().forEach(user -> expected.add(user.arn()));
+            assertThat(expected).allMatch(arn -> arn.contains(SECOND));
             newUser(own, "anna");
             newUser(other, "anna");
             assertThat(own.getUser(request -> request.userName("anna")).user().arn())
                     .isEqualTo("arn:aws:iam::" + FIRST + ":user/anna");
             assertThat(other.listUsers().users())
                     .extracting(User::arn)
-                    .containsExactly("arn:aws:iam::" + SECOND + ":user/anna");
+                    .containsExactlyInAnyOrderElementsOf(expected);
             assertThat(common.listUsers().users())
                     .extracting(User::userName)
                     .contains("admin")

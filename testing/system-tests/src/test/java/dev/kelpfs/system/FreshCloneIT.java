@@ -24,8 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Runs the three commands from the documentation concurrently in a fresh clone: one builds while the others wait, and
- * then they form a cluster. This builds everything, so it is run separately: {@code mvn -pl :kelp-system-tests -am test
- * -Dsystem.excluded=none -Dgroups=heavy -Dsurefire.failIfNoSpecifiedTests=false}.
+ * then they form a cluster. This builds everything, so it is run separately: {@code testing/suite heavy}.
  */
 @Tag("heavy")
 @ExtendWith(TestDirectories.class)

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @EnabledIfSystemProperty(
         named = "kelp.repair.load",
         matches = "true",
-        disabledReason = "takes minutes; see CONTRIBUTING.md for the command")
+        disabledReason = "takes minutes; run testing/suite repair-under-load")
 @ExtendWith(TestDirectories.class)
 class RepairUnderLoadIT {
     private static final int CLIENTS = 6;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @EnabledIfSystemProperty(
         named = "kelp.sync.changes",
         matches = "\\d+",
-        disabledReason = "takes minutes; see CONTRIBUTING.md for the command")
+        disabledReason = "takes minutes; run testing/suite sync-soak")
 @ExtendWith(TestDirectories.class)
 class SyncSoakIT {
     private static final int CHANGES = Integer.getInteger("kelp.sync.changes", 0);

@@ -82,7 +82,7 @@ final class CallCompletion {
                     case OTHER -> ErrorCode.OTHER;
                 };
             case StatusException chosen when chosen.getTrailers() != null -> ErrorCode.of(chosen);
-            default -> ErrorCode.OTHER;
+            default -> failure.getCause() instanceof NamespaceException cause ? code(cause) : ErrorCode.OTHER;
         };
     }
 
