@@ -71,9 +71,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** Tests the shell commands that operate on the filer namespace. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class FilerShellCommandsIT {
     /** Number of rename rounds; below the limit that a backup tolerates. */
     private static final int RENAMES = 100;
@@ -158,7 +162,7 @@ class FilerShellCommandsIT {
                     "the file that cannot be backed up is reported, " + saving.status(),
                     Await.MAX_TIMEOUT,
                     () -> saving.status().failed() == 1);
-            assertThat(saving.status().toString()).contains("/buckets/versions/secret is encrypted by the S3 gateway");
+            assertThat(saving.status().toString()).contains("/buckets/versions/secret was encrypted by the S3 gateway");
             try (Stream<Path> all = Files.list(backup.path())) {
                 assertThat(all.map(path -> path.getFileName().toString()).filter(name -> !name.startsWith(".")))
                         .containsExactly("comes");
@@ -898,6 +902,7 @@ class FilerShellCommandsIT {
 
     /** Files with many chunks use chunk manifests, which are stored like ordinary data. */
     @Test
+    @Order(Integer.MAX_VALUE) // Leaves orphans in the shared cluster, which the fsck tests would report.
     void movesManifestsWithTheirChunks() throws Exception {
         byte[] content = new Seed(5).bytes(9_000);
         VolumeId from = null;

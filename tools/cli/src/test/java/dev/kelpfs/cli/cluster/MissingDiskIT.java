@@ -78,7 +78,7 @@ class MissingDiskIT {
                         Await.MAX_TIMEOUT,
                         () -> cluster.shell("cluster.forget -missing -node=" + server.address())
                                 .out()
-                                .matches("[1-9]\\d* missing volumes? of \\S+ forgotten\n"));
+                                .matches("removed [1-9]\\d* missing volumes? of \\S+\n"));
                 InProcessCluster.ShellResult checked =
                         cluster.shell("lock; volume.fsck -findMissingChunksInFiler -reallyDeleteFilerEntries");
                 assertThat(filer.find("/kept"))
