@@ -116,8 +116,8 @@ public final class FileKeys {
             floor = Math.max(highWaterMark, key);
             LOG.warn(
                     "A volume server reported file key {}, which this master has not allocated: the master state"
-                            + " is older than the volumes, or the volumes belong to another cluster. New keys start {} above"
-                            + " {}",
+                            + " is older than the volumes, or the volumes belong to another cluster. Skipping {} keys"
+                            + " past {} to avoid collisions",
                     key,
                     JUMP_KEYS,
                     floor);

@@ -11,7 +11,7 @@ public final class IndexEntry {
     /** The entry for a needle that does not exist. */
     public static final long ABSENT = 0;
 
-    /** The body length in a deletion row. */
+    /** The body length in a tombstone row. */
     public static final int DELETED_BODY_BYTES = -1;
 
     /** Exclusive upper bound on the offsets that an index row can represent. */

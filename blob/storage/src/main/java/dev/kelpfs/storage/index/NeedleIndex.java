@@ -117,7 +117,7 @@ public final class NeedleIndex implements AutoCloseable {
     }
 
     /**
-     * Applies an index file row. A deletion row marks a live needle as deleted; any other row sets the key's entry.
+     * Applies an index file row. A tombstone row marks a live needle as deleted; any other row sets the key's entry.
      *
      * @param entry the row's entry; its offset may be 0 for a deletion
      * @return the previous entry, or {@link IndexEntry#ABSENT}

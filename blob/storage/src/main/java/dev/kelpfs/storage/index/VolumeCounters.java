@@ -29,7 +29,7 @@ public final class VolumeCounters {
         updateDigest(keyBits, IndexEntry.bodyBytes(before), -1);
     }
 
-    /** Updates the counters for a deletion row, given the key's previous entry. */
+    /** Updates the counters for a tombstone row, given the key's previous entry. */
     public void delete(long keyBits, long before) {
         observeKey(keyBits);
         countDeletion(IndexEntry.isLive(before) ? IndexEntry.bodyBytes(before) : 0);

@@ -49,7 +49,7 @@ public enum RecordVersion {
     }
 
     /**
-     * Returns the total length of a record with this body length. A negative body length, as in a deletion row, counts
+     * Returns the total length of a record with this body length. A negative body length, as in a tombstone row, counts
      * as 0.
      */
     public long recordBytes(int bodyBytes) {

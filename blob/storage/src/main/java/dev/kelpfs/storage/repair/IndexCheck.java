@@ -99,7 +99,7 @@ public final class IndexCheck {
         }
     }
 
-    // A partially written deletion row looks like the row of an empty file. So does a row that lost its length field,
+    // A partially written tombstone row looks like the row of an empty file. So does a row that lost its length field,
     // but in that case the record does not end where the next record starts.
     private boolean mayBeLive(boolean contiguous) {
         return switch (EmptyRecord.of(start.flip(), version)) {

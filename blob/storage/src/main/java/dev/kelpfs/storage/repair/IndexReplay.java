@@ -55,7 +55,7 @@ public final class IndexReplay {
 
     private long rows;
 
-    /** Number of deletion rows without a delete marker that precede the first row that points to a record. */
+    /** Number of tombstone rows without a delete marker that precede the first row that points to a record. */
     private long leadingDeletions;
 
     private long firstOffset = Long.MAX_VALUE;
@@ -169,7 +169,7 @@ public final class IndexReplay {
                 && end < datBytes;
     }
 
-    // A row that is not contiguous with the next may be corrupt, and an empty file's row may be a torn deletion row.
+    // A row that is not contiguous with the next may be corrupt, and an empty file's row may be a torn tombstone row.
     private void sample(long next) {
         if (previousEntry == 0) return;
         boolean contiguous = previousContinues && previousEnd == next;
@@ -196,8 +196,8 @@ public final class IndexReplay {
     }
 
     /**
-     * Returns whether the index starts with deletion rows that point to no record, while the first record in the data
-     * file is not indexed. An old SeaweedFS bug overwrote the first index rows with such deletion rows.
+     * Returns whether the index starts with tombstone rows that point to no record, while the first record in the data
+     * file is not indexed. An old SeaweedFS bug overwrote the first index rows with such tombstone rows.
      */
     public boolean lacksFirstRecords(long firstRecordAt) {
         return leadingDeletions > 0 && firstOffset > firstRecordAt && firstRecordAt < datBytes;

@@ -43,7 +43,7 @@ public final class VolumeRecords {
     /**
      * Reads the whole record at a data file offset, for replicas that compare indexes; may block.
      *
-     * @param bodyBytes the body length; a deletion row's negative length counts as 0
+     * @param bodyBytes the body length; a tombstone row's negative length counts as 0
      * @return empty if the volume was unmounted
      * @throws CorruptRecordException if there is no such record or it fails its checksum
      */

@@ -103,9 +103,9 @@ public final class ObjectTree {
     }
 
     /**
-     * Extracts the object stored in a regular entry, as opposed to a version file.
+     * Returns the object stored in a regular (non-version) entry.
      *
-     * @param marker whether to look for the key with a trailing slash
+     * @param marker whether to look up the directory marker, whose key ends in a slash
      */
     public static Optional<Entry> at(Entry entry, boolean marker) {
         return PlainObjects.at(entry, marker);

@@ -131,7 +131,7 @@ public record Health(
         known.getConflictsList()
                 .forEach(conflict -> problems.add(conflict
                         + ": the volume is read-only; keep the correct replica and delete the other (volume.delete"
-                        + " -keepFiles=false -node -volumeId)"));
+                        + " -keepFiles=false -node=<server> -volumeId=<id>)"));
         known.getIncompleteList().forEach(server -> problems.add(describe(server)));
         List<OfflineFiler> filers = OfflineFiler.of(known.getFilersList());
         // Skip filers with no disconnect time: right after a leader change, they are just reconnecting.

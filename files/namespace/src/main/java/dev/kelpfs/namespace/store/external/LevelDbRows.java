@@ -29,14 +29,15 @@ import org.rocksdb.WriteOptions;
 
 /**
  * The rows in a SeaweedFS filer's embedded LevelDB databases, each in its own directory. They are copied into a single
- * RocksDB database, because directories can be listed only there.
+ * RocksDB database, which supports the directory listings that the import needs.
  *
  * <pre>
  * [leveldb2]   00 to 07          a row's database is the last byte of its directory's MD5, modulo 8
  * [leveldb3]   _main, a bucket   paths in a bucket are relative to it; everything else is in _main
  *
- * key          row: MD5 of the directory (16 bytes), name; value: the key unchanged
- * copy         number u32 (0 except for buckets), key; for each directory read: 0xffffffff u32, number u32, MD5
+ * LevelDB key  entry: MD5 of the directory (16 bytes) + name; key-value pair: its original key
+ * RocksDB key  database number (u32, 0 except for buckets) + LevelDB key
+ *              marker of a visited directory: 0xffffffff (u32) + database number (u32) + MD5 of the directory
  * </pre>
  * Source: docs/protocol/filer.md, Stored entries.
  */
