@@ -81,7 +81,8 @@ public final class SeaweedErrors {
     private static List<String> withAncestors(List<String> paths) {
         List<String> all = new ArrayList<>();
         for (String path : paths) {
-            for (int end = path.length(); end > 1; end = path.lastIndexOf('/', end - 1)) all.add(path.substring(0, end));
+            for (int end = path.length(); end > 1; end = path.lastIndexOf('/', end - 1))
+                all.add(path.substring(0, end));
         }
         all.sort(Comparator.comparingInt(String::length).reversed());
         return all;

@@ -162,9 +162,7 @@ class AccountIT {
             newUser(other, "anna");
             assertThat(own.getUser(request -> request.userName("anna")).user().arn())
                     .isEqualTo("arn:aws:iam::" + FIRST + ":user/anna");
-            assertThat(other.listUsers().users())
-                    .extracting(User::arn)
-                    .containsExactlyInAnyOrderElementsOf(expected);
+            assertThat(other.listUsers().users()).extracting(User::arn).containsExactlyInAnyOrderElementsOf(expected);
             assertThat(common.listUsers().users())
                     .extracting(User::userName)
                     .contains("admin")

@@ -2,13 +2,13 @@ package dev.kelpfs.console;
 
 import dev.kelpfs.console.bucket.UserStorage;
 import dev.kelpfs.console.cluster.ClusterWatch;
+import dev.kelpfs.console.diagnostics.RejectedRequest;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.user.UserPages;
-import dev.kelpfs.console.diagnostics.RejectedRequest;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.shell.topology.NodeView;

@@ -453,8 +453,7 @@ class ConsoleIT {
                 assertThat(anna.open("buckets").body())
                         .as("the provider rejects the renewal")
                         .contains("<h1>Log in");
-                assertThat(anna.open("login-sso?provider=staff").body())
-                        .contains("not authorized to use this console");
+                assertThat(anna.open("login-sso?provider=staff").body()).contains("not authorized to use this console");
                 provider.subject = "anna";
                 anna.open("login-sso?provider=staff");
                 provider.stop();
@@ -642,7 +641,11 @@ class ConsoleIT {
                             .body())
                     .contains("has no pending repair");
             assertThat(browser.send("repairs-change", "change", "pause").body())
-                    .contains("Repairs paused until", "Replica repair: all repairs paused by ", "(cluster.repairs -pause)", ">Resume repairs<");
+                    .contains(
+                            "Repairs paused until",
+                            "Replica repair: all repairs paused by ",
+                            "(cluster.repairs -pause)",
+                            ">Resume repairs<");
             assertThat(browser.open("").body())
                     .contains("Repairs were paused at", "by admin, so missing replicas are not being recreated")
                     .doesNotContain("recreated automatically");
@@ -682,12 +685,14 @@ class ConsoleIT {
                             "<th scope=\"col\">Decision",
                             "Read objects<td><span class=\"state good\">Allowed",
                             "Write objects<td><span class=\"state bad\">Denied");
-            assertThat(browser.open("diagnostics?target=forbidden&user=admin").body()).contains("All checks passed");
+            assertThat(browser.open("diagnostics?target=forbidden&user=admin").body())
+                    .contains("All checks passed");
             assertThat(cluster.shell("sven", "fs.configure -locationPrefix=/buckets/forbidden/ -readOnly -apply"))
                     .isTrue();
             assertThat(browser.open("events").body())
                     .contains("-readOnly -apply<td>sven <span class=\"muted\">10.0.0.9");
-            assertThat(browser.open("diagnostics?target=forbidden").body()).contains("a path rule makes /buckets/forbidden/ read-only", ">Make path writable<");
+            assertThat(browser.open("diagnostics?target=forbidden").body())
+                    .contains("a path rule makes /buckets/forbidden/ read-only", ">Make path writable<");
             browser.send("run", "action", "writable-path", "path", "/buckets/forbidden/");
             Await.until(
                     "the path is writable",

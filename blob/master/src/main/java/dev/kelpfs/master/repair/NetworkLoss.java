@@ -35,7 +35,7 @@ public final class NetworkLoss {
                 .findFirst()
                 .map(center -> "all volume servers in data center " + center
                         + " are down, which suggests a network failure;"
- + " repair resumes when one reconnects or they are removed with"
+                        + " repair resumes when one reconnects or they are removed with"
                         + " cluster.forget");
     }
 }

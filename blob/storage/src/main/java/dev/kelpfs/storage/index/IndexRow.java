@@ -3,8 +3,8 @@ package dev.kelpfs.storage.index;
 import java.nio.ByteBuffer;
 
 /**
- * A 16-byte index file row: key u64, offset u32 in 8-byte units, body length i32. A tombstone row has body length -1 and
- * points to the delete marker in the data file.
+ * A 16-byte index file row: key u64, offset u32 in 8-byte units, body length i32. A tombstone row has body length -1
+ * and points to the delete marker in the data file.
  */
 public final class IndexRow {
     public static final int BYTES = 16;

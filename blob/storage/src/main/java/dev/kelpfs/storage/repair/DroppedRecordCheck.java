@@ -260,7 +260,7 @@ public final class DroppedRecordCheck implements AutoCloseable {
             case DELETION_OR_EMPTY -> {
                 Integer bodyInRow = rowBodyBytes.get(record.offset());
                 if (bodyInRow != null) found.put(record.keyBits(), bodyInRow == 0 ? IndexEntry.of(offset, 0) : marker);
-                // A record without an index row was never acknowledged. It may be a deletion, so the key's earlier
+                // A record without an index entry was never acknowledged. It may be a tombstone, so the key's earlier
                 // record can be dropped.
                 else if (IndexEntry.isLive(found.find(record.keyBits()))) found.put(record.keyBits(), SUPERSEDED);
             }

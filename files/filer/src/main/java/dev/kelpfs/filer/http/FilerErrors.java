@@ -52,8 +52,8 @@ final class FilerErrors {
     }
 
     /**
-     * Like {@link #toHttpError}, but for reads. Omits server addresses because readers may be untrusted; the full message
-     * is logged.
+     * Like {@link #toHttpError}, but for reads. Omits server addresses because readers may be untrusted; the full
+     * message is logged.
      */
     static Throwable toRedactedHttpError(Throwable failure) {
         if (failure instanceof ConflictingStateException state)

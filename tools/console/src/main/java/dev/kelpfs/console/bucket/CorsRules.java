@@ -96,7 +96,8 @@ final class CorsRules {
                 throw new HttpException(409, "this rule no longer exists");
             }
             context.audit("CORS rule for "
-                    + String.join(", ", rules.remove(Integer.parseInt(removed)).allowedOrigins()) + " removed from bucket " + bucket);
+                    + String.join(", ", rules.remove(Integer.parseInt(removed)).allowedOrigins())
+                    + " removed from bucket " + bucket);
         }
         if (rules.isEmpty()) {
             storage.call(s3 -> s3.deleteBucketCors(

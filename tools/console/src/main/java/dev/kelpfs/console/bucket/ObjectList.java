@@ -174,7 +174,9 @@ public final class ObjectList {
         String back = PageLinks.to("objects", "bucket", bucket, "prefix", PageLinks.key(context.field("prefix")));
         if (keys.isEmpty() && folders.isEmpty()) return context.done("No items selected.", back);
         context.audit(Amounts.count(keys.size(), "object") + " and " + Amounts.count(folders.size(), "folder")
-                + " deleted from bucket " + bucket + ": " + String.join(", ", Stream.concat(keys.stream(), folders.stream()).toList()));
+                + " deleted from bucket " + bucket + ": "
+                + String.join(
+                        ", ", Stream.concat(keys.stream(), folders.stream()).toList()));
         BulkDeleter deleter = new BulkDeleter(storage, context.session());
         if (!keys.isEmpty())
             deleter.delete(

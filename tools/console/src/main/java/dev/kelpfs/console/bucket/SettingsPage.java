@@ -176,8 +176,7 @@ public final class SettingsPage {
                         .anyMatch(grantee -> ALL_USERS.equals(grantee.uri())))
                 .orElse(false);
         if (!byPolicy && !byAcl)
-            return Html.of(
-                    "{} Only authorized users can access this bucket.", Table.state("good", "Not public."));
+            return Html.of("{} Only authorized users can access this bucket.", Table.state("good", "Not public."));
         return Html.of(
                 "{} The bucket {} allows anyone to read this bucket without credentials.",
                 Table.state("warning", "Public."),
@@ -235,7 +234,8 @@ public final class SettingsPage {
     private Response versions(PageContext context) throws IOException {
         String bucket = context.required("bucket");
         BucketVersioningStatus to = BucketVersioningStatus.fromValue(context.required("to"));
-        context.audit("versioning " + (to == BucketVersioningStatus.ENABLED ? "enabled" : "suspended") + " for bucket " + bucket);
+        context.audit("versioning " + (to == BucketVersioningStatus.ENABLED ? "enabled" : "suspended") + " for bucket "
+                + bucket);
         storage.call(s3 -> s3.putBucketVersioning(of -> of.bucket(bucket)
                 .overrideConfiguration(UserStorage.as(context.session()))
                 .versioningConfiguration(versions -> versions.status(to))));
@@ -250,8 +250,9 @@ public final class SettingsPage {
             throw new HttpException(400, "the quota must be a whole number of MiB, got " + size);
         }
         OptionalLong before = stats.quota(bucket);
-        context.audit("quota for bucket " + bucket + (Long.parseLong(size) == 0 ? " removed" : " set to " + size + " MiB")
-                + "; previous quota: " + (before.isPresent() ? before.getAsLong() / MIB + " MiB" : "none"));
+        context.audit(
+                "quota for bucket " + bucket + (Long.parseLong(size) == 0 ? " removed" : " set to " + size + " MiB")
+                        + "; previous quota: " + (before.isPresent() ? before.getAsLong() / MIB + " MiB" : "none"));
         commands.run(
                 context.session(),
                 "s3.bucket.quota -name=" + bucket

@@ -89,8 +89,9 @@ public final class OverviewPage {
                 isSevere ? "bad" : "warning",
                 problems.size() == 1 ? "Degraded: 1 issue" : "Degraded: " + problems.size() + " issues",
                 Html.join(problems.stream().map(problem -> Html.of("<li>{}.", problem.text()))),
-                Html.of(" <a class=\"button\" href=\"volumes?state=UNDER_REPLICATED\">View volumes</a> <a class=\"button\""
-                                + " href=\"repairs\">View repairs</a>")
+                Html.of(
+                                " <a class=\"button\" href=\"volumes?state=UNDER_REPLICATED\">View volumes</a> <a class=\"button\""
+                                        + " href=\"repairs\">View repairs</a>")
                         .when(!view.underReplicated().isEmpty()
                                 || view.health().instructions().getPausedEpochSeconds() != 0));
     }

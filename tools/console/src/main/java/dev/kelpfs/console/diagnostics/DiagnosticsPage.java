@@ -1,13 +1,13 @@
 package dev.kelpfs.console.diagnostics;
 
+import dev.kelpfs.console.diagnostics.Check.Remedy;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
+import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.diagnostics.Check.Remedy;
-import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.http.HttpException;

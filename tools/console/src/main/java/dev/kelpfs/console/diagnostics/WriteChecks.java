@@ -7,10 +7,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.console.cluster.Sizes;
-import dev.kelpfs.console.html.Amounts;
-import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.diagnostics.Check.Remedy;
+import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.jobs.JobPages;
+import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.ActionKind;
@@ -208,8 +208,8 @@ public final class WriteChecks {
                 .orElse(ByteString.EMPTY);
         return document.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        Policy.stored(document.toStringUtf8(), problem -> {}).named("for bucket " + bucket.orElseThrow().getName()));
+                : Optional.of(Policy.stored(document.toStringUtf8(), problem -> {})
+                        .named("for bucket " + bucket.orElseThrow().getName()));
     }
 
     /** Returns the matching path rule. Read-only rules take precedence, then the longest prefix. */

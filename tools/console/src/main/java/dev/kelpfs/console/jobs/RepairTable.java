@@ -35,8 +35,7 @@ final class RepairTable {
         }
         Html paused = Html.join(health.repairs().stream()
                 .filter(kind -> !kind.getPaused().isEmpty())
-                .map(kind -> Html.of(
-                        "<p class=\"problem\">{}: {}.</p>", title(kind), kind.getPaused())));
+                .map(kind -> Html.of("<p class=\"problem\">{}: {}.</p>", title(kind), kind.getPaused())));
         return Html.of(
                 """
                 <section><h2>Automatic repairs</h2>
@@ -108,7 +107,7 @@ final class RepairTable {
             case "done" -> Table.state("good", "Completed");
             case "cancelled" -> Table.state("warning", "Canceled");
             case "failed" -> Table.state("bad", "Failed");
-                    default -> Table.state("bad", repair.state());
+            default -> Table.state("bad", repair.state());
         };
         Html actions = switch (repair.state()) {
             case "running" -> button("cancel", "Cancel", repair.volume());

@@ -154,7 +154,8 @@ final class AttachedPolicyPages {
     }
 
     private Response show(PageContext context) throws IOException {
-        PolicyHolder holder = new PolicyHolder(context.requiredParameter("kind"), context.requiredParameter("principal"));
+        PolicyHolder holder =
+                new PolicyHolder(context.requiredParameter("kind"), context.requiredParameter("principal"));
         String policy = context.parameter("policy");
         Html name = policy.isEmpty()
                 ? PolicyPages.nameField()

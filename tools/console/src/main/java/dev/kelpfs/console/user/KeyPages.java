@@ -106,17 +106,15 @@ final class KeyPages {
                     400,
                     "you cannot modify the access key that you are logged in with;"
                             + " log in with a different key first");
-        String outcome =
-                switch (to) {
-                    case "Active" -> "activated";
-                    case "Inactive" -> "deactivated";
-                    case "Deleted" -> "deleted";
-                    default -> throw new HttpException(400, "status must be Active, Inactive or Deleted, got " + to);
-                };
+        String outcome = switch (to) {
+            case "Active" -> "activated";
+            case "Inactive" -> "deactivated";
+            case "Deleted" -> "deleted";
+            default -> throw new HttpException(400, "status must be Active, Inactive or Deleted, got " + to);
+        };
         context.audit("access key " + key + " " + outcome + " for user " + user);
         if (to.equals("Deleted")) iam.call(context, "DeleteAccessKey", "UserName", user, "AccessKeyId", key);
         else iam.call(context, "UpdateAccessKey", "UserName", user, "AccessKeyId", key, "Status", to);
-        return context.done(
-                "Access key " + outcome + ".", UserPages.link(user));
+        return context.done("Access key " + outcome + ".", UserPages.link(user));
     }
 }
