@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
  * disk call, including during recovery from an earlier crash. After a process crash, everything acknowledged must
  * exist; after a power loss, everything covered by a completed sync. No other content may ever appear.
  */
-class CrashEnumerationTest {
+class CrashEnumerationIT {
     /**
      * Maximum number of power-loss outcomes tried at each point of a multi-step history. Single-step histories cover
      * the rest.

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
 
 /** Simulates one year of repeated disk failures per cluster; {@code -Dkelp.rounds=N} sets the number of clusters. */
-class RepairSimulationTest {
+class RepairSimulationIT {
     private static final long YEARS = 1;
 
     @Test
@@ -17,7 +17,7 @@ class RepairSimulationTest {
         LongAdder copies = new LongAdder();
         LongAdder lost = new LongAdder();
         AtomicLong maxMinutes = new AtomicLong();
-        long years = SeededRounds.run("RepairSimulationTest", YEARS, seed -> {
+        long years = SeededRounds.run("RepairSimulationIT", YEARS, seed -> {
             RepairSimulation year = new RepairSimulation(seed.random());
             year.run();
             disks.add(year.lostDisks());

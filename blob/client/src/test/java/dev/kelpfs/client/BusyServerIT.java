@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests reads and deletes against overloaded servers. */
-class BusyServerTest {
+class BusyServerIT {
     private static final byte[] HELLO = "hello".getBytes(StandardCharsets.US_ASCII);
 
     private FakeCluster cluster;

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Applies every truncation and bit flip to one volume's files, and verifies that the store's other volumes stay
  * readable and writable.
  */
-class StoreCorruptionTest {
+class StoreCorruptionIT {
     private static final Path ONE = Path.of("/one");
     private static final VolumeId CORRUPT = new VolumeId(1);
     private static final VolumeId OTHER = new VolumeId(2);

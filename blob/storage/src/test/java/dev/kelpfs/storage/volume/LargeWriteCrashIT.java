@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Tests power losses during multi-page writes, where each page may reach the disk independently: records of many
  * kilobytes, vacuum copies, and the rows of a rebuilt index.
  */
-class LargeWriteCrashTest {
+class LargeWriteCrashIT {
     private static final int MAX_LOSSES = 400;
     private static final int KEY_COUNT = 700;
     private static final Vacuum VACUUM = new Vacuum(() -> 0, _ -> {});
@@ -222,7 +222,7 @@ class LargeWriteCrashTest {
         byte[] idx = Volumes.bytes(whole, Volumes.FILES.idx());
         byte[] half = new byte[idx.length];
         System.arraycopy(idx, 0, half, 0, 4096); // The other pages were lost.
-        SplittableRandom random = Seed.announced("LargeWriteCrashTest, index").random();
+        SplittableRandom random = Seed.announced("LargeWriteCrashIT, index").random();
         for (byte[] left : new byte[][] {new byte[0], Arrays.copyOf(idx, 16 * 20), half}) {
             for (int crash = 1; ; crash++) {
                 MemoryDisk disk = Volumes.disk();
