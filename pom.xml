@@ -365,29 +365,36 @@
         </plugin>
       </plugins>
     </pluginManagement>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>build-environment</id>
-            <inherited>false</inherited>
-            <goals><goal>enforce</goal></goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion><version>3.8.7</version></requireMavenVersion>
-                <requireJavaVersion><version>17</version></requireJavaVersion>
-                <reactorModuleConvergence/>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <!-- Active in every build except the launcher's, which must not spend time on extra plugins. -->
+      <id>enforce</id>
+      <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>build-environment</id>
+                <inherited>false</inherited>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <requireMavenVersion><version>3.8.7</version></requireMavenVersion>
+                    <requireJavaVersion><version>17</version></requireJavaVersion>
+                    <reactorModuleConvergence/>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- Maven runs on another Java version: find a JDK 25 on this machine and fork its tools.
            select-jdk-toolchain is not marked thread-safe. It only shares a discovery cache, which the root project fills
