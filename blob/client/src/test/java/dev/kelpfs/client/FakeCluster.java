@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -30,6 +31,11 @@ final class FakeCluster implements AutoCloseable {
     final Queue<Integer> cuts = new ConcurrentLinkedQueue<>();
     /** If true, the data sent before an abort is corrupted. */
     volatile boolean corruptsBeforeCut;
+    /**
+     * Delays aborts until it completes. The JDK's HTTP client discards a partial response and repeats the request if it
+     * sees the connection close before it has delivered the response.
+     */
+    volatile CompletableFuture<Void> abortGate = CompletableFuture.completedFuture(null);
 
     final List<String> requests = Collections.synchronizedList(new ArrayList<>());
     final List<String> batchDeleted = Collections.synchronizedList(new ArrayList<>());

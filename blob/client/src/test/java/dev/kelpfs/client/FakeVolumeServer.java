@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A volume server in a {@link FakeCluster}. Supports HTTP and batch deletes. */
@@ -177,6 +178,7 @@ final class FakeVolumeServer implements AutoCloseable {
         if (cluster.corruptsBeforeCut) sent[0]++;
         exchange.getResponseBody().write(sent, 0, Math.min(cut, sent.length - 1));
         exchange.getResponseBody().flush();
+        cluster.abortGate.orTimeout(1, TimeUnit.MINUTES).join();
     }
 
     private static void respond(HttpExchange exchange, int status, byte[] body) throws IOException {

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -215,22 +216,25 @@ class KelpClientTest {
         StoredFile stored = client.put(NewFile.of(new byte[100_000]), Placement.DEFAULT);
         cluster.corruptsBeforeCut = true;
         cluster.cuts.add(90_000);
-        assertThatThrownBy(() -> client.get(stored.id()).orElseThrow().readAll())
-                .hasStackTraceContaining("corrupt");
+        cluster.abortGate = new CompletableFuture<>();
+        try (FileContent content = client.get(stored.id()).orElseThrow()) {
+            assertThat(content.body().read()).as("the corrupt byte").isEqualTo(1);
+            cluster.abortGate.complete(null);
+            assertThatThrownBy(() -> content.body().readAllBytes()).hasStackTraceContaining("corrupt");
+        }
         assertThat(client.get(stored.id()).orElseThrow().readAll()).isEqualTo(new byte[100_000]);
     }
 
     @Test
     void resumedReadFailsOnChangedContent() throws IOException {
         StoredFile stored = client.put(NewFile.of(new byte[1000]), Placement.DEFAULT);
-        // Several aborts, because the HTTP client retries a request if it sees the connection close before the start of
-        // the response.
-        cluster.cuts.addAll(List.of(10, 10, 10));
+        cluster.cuts.add(10);
+        cluster.abortGate = new CompletableFuture<>();
         try (FileContent content = client.get(stored.id()).orElseThrow()) {
             cluster.files.put("/" + stored.id(), new StoredForm("", new byte[2000], "", java.util.Map.of()));
+            cluster.abortGate.complete(null);
             assertThatThrownBy(() -> content.body().readAllBytes()).isInstanceOf(IOException.class);
         }
-        cluster.cuts.clear();
     }
 
     @Test
