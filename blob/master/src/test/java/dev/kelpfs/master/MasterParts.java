@@ -3,7 +3,7 @@ package dev.kelpfs.master;
 import dev.kelpfs.consensus.bootstrap.MemberChanges;
 import dev.kelpfs.consensus.membership.ClusterBootstrap;
 import dev.kelpfs.consensus.membership.MasterQuorum;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.ServerAddress;
@@ -154,7 +154,7 @@ public final class MasterParts {
         }
 
         @Override
-        public JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers) {
+        public JoinResponse admit(MemberId newcomer, List<ServerAddress> peers) {
             return JoinResponse.newBuilder().setRefusal(FixedMembership.REASON).build();
         }
 

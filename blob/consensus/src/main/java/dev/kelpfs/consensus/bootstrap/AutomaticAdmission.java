@@ -1,6 +1,6 @@
 package dev.kelpfs.consensus.bootstrap;
 
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.raft.RaftLog;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.MasterState;
@@ -64,15 +64,15 @@ public final class AutomaticAdmission {
      * @param newcomerPeers the masters in the new master's {@code -peers}
      * @return a response that contains the rejection reason, or an empty response if the master is now a member
      */
-    public JoinResponse admit(RaftLog log, MasterMember newcomer, List<ServerAddress> newcomerPeers) {
+    public JoinResponse admit(RaftLog log, MemberId newcomer, List<ServerAddress> newcomerPeers) {
         if (!(log.leadership() instanceof Leadership.Leading))
             return reject("this master is not the leader; send the request to the leader");
         if (!lock.tryLock()) return reject("another master is being added; waiting for that change to finish");
         try {
-            List<MasterMember> before = log.members();
+            List<MemberId> before = log.members();
             if (before.contains(newcomer)) return JoinResponse.getDefaultInstance();
-            List<MasterMember> after = new ArrayList<>(before);
-            Optional<MasterMember> predecessor = before.stream()
+            List<MemberId> after = new ArrayList<>(before);
+            Optional<MemberId> predecessor = before.stream()
                     .filter(member -> member.address().isSameServer(newcomer.address()))
                     .findFirst();
             if (predecessor.isEmpty() && !isAllowed(log, newcomer.address(), newcomerPeers))
@@ -104,7 +104,7 @@ public final class AutomaticAdmission {
 
     private boolean isAllowed(RaftLog log, ServerAddress newcomer, List<ServerAddress> newcomerPeers) {
         List<ServerAddress> members =
-                log.members().stream().map(MasterMember::address).toList();
+                log.members().stream().map(MemberId::address).toList();
         boolean isListed = peers.stream().anyMatch(newcomer::isSameServer)
                 || (peers.size() == 1 && listsWholeCluster(newcomer, newcomerPeers, members));
         return (isListed && !log.read(state -> state.isRemoved(newcomer))) || allowed.contains(newcomer.http());

@@ -1,6 +1,6 @@
 package dev.kelpfs.consensus.bootstrap;
 
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.core.ServerAddress;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ public final class BootstrapDecision {
      * @param endorsement the bootstrap attempt that it endorses, possibly its own, or empty if none
      */
     record MasterStatus(
-            MasterMember self,
+            MemberId self,
             List<ServerAddress> peers,
             Optional<KnownCluster> cluster,
             String seaweedClusterId,
@@ -88,7 +88,7 @@ public final class BootstrapDecision {
      * @param leader the leader, or empty if the reporting master does not know it
      */
     record KnownCluster(
-            UUID group, String clusterId, List<MasterMember> members, Optional<ServerAddress> leader, long term) {}
+            UUID group, String clusterId, List<MemberId> members, Optional<ServerAddress> leader, long term) {}
 
     /** The next step for a master without a cluster. */
     sealed interface Step {
@@ -110,11 +110,11 @@ public final class BootstrapDecision {
          *
          * @param clusterId the cluster id, or empty to generate one
          */
-        record CreateCluster(UUID group, List<MasterMember> members, String clusterId, long seaweedVolumeId)
+        record CreateCluster(UUID group, List<MemberId> members, String clusterId, long seaweedVolumeId)
                 implements Step {}
 
         /** Join the cluster as a founding member. */
-        record JoinAsFounder(UUID group, List<MasterMember> members, String clusterId, long seaweedVolumeId)
+        record JoinAsFounder(UUID group, List<MemberId> members, String clusterId, long seaweedVolumeId)
                 implements Step {}
 
         /** Request that a standalone master convert to a multi-master cluster, then poll again. */
@@ -130,7 +130,7 @@ public final class BootstrapDecision {
      *
      * @param term the highest term known to this master; a leader from an earlier term may be stale
      */
-    static boolean isRemoved(MasterMember self, UUID group, long term, Collection<MasterStatus> responses) {
+    static boolean isRemoved(MemberId self, UUID group, long term, Collection<MasterStatus> responses) {
         return responses.stream()
                 .anyMatch(response -> response.cluster()
                         .filter(known -> known.group().equals(group) && known.term() >= term)

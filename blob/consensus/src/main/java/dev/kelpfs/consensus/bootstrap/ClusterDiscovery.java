@@ -2,7 +2,7 @@ package dev.kelpfs.consensus.bootstrap;
 
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Step;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.state.SeaweedState;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
@@ -98,7 +98,7 @@ public final class ClusterDiscovery {
         this.bootstrap = bootstrap;
         this.ticker = ticker;
         MasterStatus status = new MasterStatus(
-                new MasterMember(address, identity.incarnation()),
+                new MemberId(address, identity.incarnation()),
                 peers,
                 Optional.empty(),
                 inherited.map(SeaweedState::clusterId).orElse(""),
@@ -176,7 +176,7 @@ public final class ClusterDiscovery {
      * @param known masters to query in addition to those in {@code -peers}
      * @param term the highest term known to this master
      */
-    public boolean isRemoved(UUID group, long term, List<MasterMember> known) throws InterruptedException {
+    public boolean isRemoved(UUID group, long term, List<MemberId> known) throws InterruptedException {
         known.forEach(member -> learn(member.address()));
         return BootstrapDecision.isRemoved(
                 member(), group, term, query(vote.status()).values());
@@ -270,7 +270,7 @@ public final class ClusterDiscovery {
                 .filter(known -> known.leader().isPresent())
                 .max(Comparator.comparingLong(BootstrapDecision.KnownCluster::term))
                 .ifPresent(newest -> members =
-                        newest.members().stream().map(MasterMember::address).toList());
+                        newest.members().stream().map(MemberId::address).toList());
         members.forEach(this::learn);
         return responses;
     }
@@ -317,7 +317,7 @@ public final class ClusterDiscovery {
                 .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private MasterMember member() {
+    private MemberId member() {
         return vote.status().self();
     }
 

@@ -1,7 +1,7 @@
 package dev.kelpfs.consensus.bootstrap;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.state.ChecksummedFile;
 import dev.kelpfs.consensus.state.CorruptStateException;
 import dev.kelpfs.core.ServerAddress;
@@ -20,7 +20,7 @@ import java.util.UUID;
  * @param founder the master that may create the cluster
  * @param group the id of the Raft group that the founder would create; unique per attempt
  */
-public record Endorsement(MasterMember founder, UUID group) {
+public record Endorsement(MemberId founder, UUID group) {
     private static final long MAGIC = 0x4B454C50454E444FL;
     private static final int VERSION = 1;
     private static final int BODY_OFFSET = 16;
@@ -76,7 +76,7 @@ public record Endorsement(MasterMember founder, UUID group) {
             throw new IllegalArgumentException("the endorsement has version " + message.getVersion()
                     + ", but this release supports " + VERSION + "; run the release that wrote it, or a newer one");
         }
-        return new Endorsement(MasterMember.of(message.getFounder()), UUID.fromString(message.getGroupId()));
+        return new Endorsement(MemberId.of(message.getFounder()), UUID.fromString(message.getGroupId()));
     }
 
     FoundingEndorsement message() {

@@ -2,7 +2,7 @@ package dev.kelpfs.consensus.bootstrap;
 
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.KnownCluster;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.wire.kelp.Introduction;
 import java.util.Optional;
@@ -42,13 +42,13 @@ final class MasterStatusMessages {
                 : Optional.of(new KnownCluster(
                         UUID.fromString(message.getGroupId()),
                         message.getClusterId(),
-                        message.getMembersList().stream().map(MasterMember::of).toList(),
+                        message.getMembersList().stream().map(MemberId::of).toList(),
                         message.getLeader().isEmpty()
                                 ? Optional.empty()
                                 : Optional.of(ServerAddress.parse(message.getLeader())),
                         message.getTerm()));
         return new MasterStatus(
-                MasterMember.of(message.getSelf()),
+                MemberId.of(message.getSelf()),
                 message.getPeersList().stream().map(ServerAddress::parse).toList(),
                 cluster,
                 message.getReferenceClusterId(),

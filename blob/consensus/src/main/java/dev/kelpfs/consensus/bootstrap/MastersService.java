@@ -1,6 +1,6 @@
 package dev.kelpfs.consensus.bootstrap;
 
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 /** The {@code kelp_pb.Masters} gRPC service. Thread-safe. */
 public final class MastersService extends MastersImplBase {
     private final UnaryOperator<Introduction> introduction;
-    private final BiFunction<MasterMember, List<ServerAddress>, JoinResponse> admission;
+    private final BiFunction<MemberId, List<ServerAddress>, JoinResponse> admission;
     private final LeaderWatchStreams streams;
     private final Consumer<FailedWrite> failedWrites;
     private final Supplier<ClusterHealth> health;
@@ -65,7 +65,7 @@ public final class MastersService extends MastersImplBase {
      */
     public MastersService(
             UnaryOperator<Introduction> introduction,
-            BiFunction<MasterMember, List<ServerAddress>, JoinResponse> admission,
+            BiFunction<MemberId, List<ServerAddress>, JoinResponse> admission,
             LeaderWatchStreams streams,
             Consumer<FailedWrite> failedWrites,
             Supplier<ClusterHealth> health,
@@ -129,7 +129,7 @@ public final class MastersService extends MastersImplBase {
         JoinResponse outcome;
         try {
             outcome = admission.apply(
-                    MasterMember.of(request.getSelf()),
+                    MemberId.of(request.getSelf()),
                     request.getPeersList().stream().map(ServerAddress::parse).toList());
         } catch (IllegalArgumentException e) {
             outcome = JoinResponse.newBuilder()

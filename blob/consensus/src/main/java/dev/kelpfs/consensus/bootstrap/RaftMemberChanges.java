@@ -1,6 +1,6 @@
 package dev.kelpfs.consensus.bootstrap;
 
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.raft.RaftLog;
 import dev.kelpfs.consensus.state.CommitWaiter;
 import dev.kelpfs.consensus.state.StateCommands;
@@ -64,8 +64,8 @@ public final class RaftMemberChanges implements MemberChanges {
 
     @Override
     public void remove(ServerAddress address) throws IOException {
-        List<MasterMember> before = log.get().members();
-        List<MasterMember> removed = find(address);
+        List<MemberId> before = log.get().members();
+        List<MemberId> removed = find(address);
         if (removed.isEmpty())
             throw new IOException(address.http() + " is not a member; members are " + addresses(before));
         if (before.size() == 1)
@@ -80,14 +80,14 @@ public final class RaftMemberChanges implements MemberChanges {
                 log.get(),
                 StateCommands.masterRemoved(removed.getFirst().address()),
                 "failed to remove " + address.http());
-        List<MasterMember> after = new ArrayList<>(before);
+        List<MemberId> after = new ArrayList<>(before);
         after.removeAll(removed);
         log.get().membership().change(before, after);
     }
 
     @Override
     public ServerAddress transferTo(ServerAddress address) throws IOException {
-        List<MasterMember> next = find(address);
+        List<MemberId> next = find(address);
         if (next.isEmpty()) {
             throw new IOException(address.http() + " is not a member; members are "
                     + addresses(log.get().members()));
@@ -99,18 +99,18 @@ public final class RaftMemberChanges implements MemberChanges {
 
     @Override
     public ServerAddress transfer() throws IOException {
-        List<MasterMember> others = log.get().others();
+        List<MemberId> others = log.get().others();
         if (others.isEmpty()) throw new IOException("no other member is responding, so none can become leader");
         return transferTo(others.getFirst().address());
     }
 
-    private List<MasterMember> find(ServerAddress address) {
+    private List<MemberId> find(ServerAddress address) {
         return log.get().members().stream()
                 .filter(member -> member.address().isSameServer(address))
                 .toList();
     }
 
-    private static List<String> addresses(List<MasterMember> members) {
+    private static List<String> addresses(List<MemberId> members) {
         return members.stream().map(member -> member.address().http()).toList();
     }
 }

@@ -1,7 +1,7 @@
 package dev.kelpfs.consensus.bootstrap;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.state.ChecksummedFile;
 import dev.kelpfs.consensus.state.CorruptStateException;
 import dev.kelpfs.disk.Disk;
@@ -34,7 +34,7 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
      * @param clusterId the id that the first leader assigns to the cluster; empty for a master that was added later
      * @param seaweedVolumeId the highest volume id allocated by SeaweedFS masters
      */
-    public record Cluster(UUID group, List<MasterMember> founders, String clusterId, long seaweedVolumeId) {
+    public record Cluster(UUID group, List<MemberId> founders, String clusterId, long seaweedVolumeId) {
         public Cluster {
             founders = List.copyOf(founders);
         }
@@ -94,9 +94,7 @@ public record StoredIdentity(String incarnation, Optional<Cluster> cluster) {
                     message.getIncarnation(),
                     Optional.of(new Cluster(
                             UUID.fromString(message.getGroupId()),
-                            message.getFoundersList().stream()
-                                    .map(MasterMember::of)
-                                    .toList(),
+                            message.getFoundersList().stream().map(MemberId::of).toList(),
                             message.getClusterId(),
                             Integer.toUnsignedLong(message.getReferenceVolumeId()))));
         } catch (InvalidProtocolBufferException | IllegalArgumentException e) {

@@ -1,7 +1,7 @@
 package dev.kelpfs.consensus.membership;
 
 import dev.kelpfs.consensus.bootstrap.MemberChanges;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.wire.kelp.Introduction;
@@ -60,7 +60,7 @@ public interface MasterQuorum extends AutoCloseable {
      * @param peers the masters in the new master's {@code -peers}, including itself
      * @return a response that contains the rejection reason, or an empty response if the master is now a member
      */
-    JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers);
+    JoinResponse admit(MemberId newcomer, List<ServerAddress> peers);
 
     /** Returns the addresses of all known members. */
     List<ServerAddress> members();

@@ -6,7 +6,7 @@ import dev.kelpfs.consensus.bootstrap.MemberChanges;
 import dev.kelpfs.consensus.bootstrap.RaftMemberChanges;
 import dev.kelpfs.consensus.bootstrap.StandaloneToRaftMigration;
 import dev.kelpfs.consensus.bootstrap.StoredIdentity;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.raft.RaftLog;
 import dev.kelpfs.consensus.raft.RaftSettings;
 import dev.kelpfs.consensus.raft.RaftTransportService;
@@ -227,7 +227,7 @@ final class RaftQuorum implements MasterQuorum {
      */
     private void rejoinOrLeave(StoredIdentity.Cluster cluster) throws IOException, InterruptedException {
         RaftLog opened = opened();
-        List<MasterMember> members = opened.members();
+        List<MemberId> members = opened.members();
         boolean neverMember = cluster.founders().isEmpty() && members.isEmpty() && !hasFailed(opened);
         if (neverMember) discovery.join(() -> opened.members().contains(self()) || hasFailed(opened));
         else if (discovery.isRemoved(cluster.group(), opened.leadership().term(), members)) leave(opened);
@@ -297,8 +297,8 @@ final class RaftQuorum implements MasterQuorum {
         log.setLog(opened);
     }
 
-    private MasterMember self() {
-        return new MasterMember(setting.address(), identity.incarnation());
+    private MemberId self() {
+        return new MemberId(setting.address(), identity.incarnation());
     }
 
     /** Assigns the cluster id if this is the first leader. */
@@ -331,7 +331,7 @@ final class RaftQuorum implements MasterQuorum {
                 .setReferenceVolumeId((int) cluster.seaweedVolumeId())
                 .setTerm(log.leadership().term())
                 .setLeader(leader());
-        List<MasterMember> members = opened.membersBeforeAndAfter();
+        List<MemberId> members = opened.membersBeforeAndAfter();
         (members.isEmpty() ? cluster.founders() : members).forEach(member -> message.addMembers(member.message()));
         return message.build();
     }
@@ -351,7 +351,7 @@ final class RaftQuorum implements MasterQuorum {
     }
 
     @Override
-    public JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers) {
+    public JoinResponse admit(MemberId newcomer, List<ServerAddress> peers) {
         RaftLog opened = raft;
         return opened != null
                 ? admission.admit(opened, newcomer, peers)
@@ -377,7 +377,7 @@ final class RaftQuorum implements MasterQuorum {
         RaftLog opened = raft;
         List<ServerAddress> members = opened == null
                 ? List.of()
-                : opened.members().stream().map(MasterMember::address).toList();
+                : opened.members().stream().map(MemberId::address).toList();
         return members.isEmpty() ? discovery.masters() : members;
     }
 

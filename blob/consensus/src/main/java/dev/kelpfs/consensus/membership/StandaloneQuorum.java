@@ -7,7 +7,7 @@ import dev.kelpfs.consensus.bootstrap.Endorsement;
 import dev.kelpfs.consensus.bootstrap.MemberChanges;
 import dev.kelpfs.consensus.bootstrap.StandaloneToRaftMigration;
 import dev.kelpfs.consensus.bootstrap.StoredIdentity;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.raft.RaftTransportService;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.LocalLog;
@@ -143,7 +143,7 @@ final class StandaloneQuorum implements MasterQuorum {
     public Introduction handleIntroduction(Introduction other) {
         RaftQuorum raft = raftQuorum;
         if (raft != null) return raft.handleIntroduction(other);
-        MasterMember self = new MasterMember(setting.address(), "single");
+        MemberId self = new MemberId(setting.address(), "single");
         return Introduction.newBuilder()
                 .setSelf(self.message())
                 .addPeers(setting.address().withBothPorts())
@@ -157,7 +157,7 @@ final class StandaloneQuorum implements MasterQuorum {
     }
 
     @Override
-    public JoinResponse admit(MasterMember newcomer, List<ServerAddress> peers) {
+    public JoinResponse admit(MemberId newcomer, List<ServerAddress> peers) {
         RaftQuorum raft = raftQuorum;
         if (raft != null) return raft.admit(newcomer, peers);
         if (AutomaticAdmission.listsWholeCluster(newcomer.address(), peers, members())) {
@@ -179,7 +179,7 @@ final class StandaloneQuorum implements MasterQuorum {
      * Migrates to Raft and rejects the join request, so that the new master retries and joins through the normal Raft
      * path.
      */
-    private JoinResponse migrateFor(MasterMember newcomer) {
+    private JoinResponse migrateFor(MemberId newcomer) {
         try {
             migrateToRaft();
             return JoinResponse.newBuilder()

@@ -53,7 +53,7 @@ final class FastElection {
             if (info.getCurrentTerm() != lost.term() || !lost.leader().equals(info.getLeaderId())) return;
             LOG.info(
                     "Leader {} has exited; starting an election",
-                    MasterMember.of(lost.leader()).address());
+                    MemberId.of(lost.leader()).address());
             startElection(lost.leader());
         } catch (IOException | RuntimeException e) {
             LOG.info("No early election, waiting for the election timeout: {}", e.getMessage());

@@ -32,7 +32,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 
-/** Sends the Raft library's messages to other masters' gRPC ports, one blocking call per message. Thread-safe. */
+/** Sends the Raft library's messages to other members' gRPC ports, one blocking call per message. Thread-safe. */
 final class GrpcTransport implements RaftServerRpc {
     /** Timeout for a snapshot chunk, the slowest message. */
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(30);
@@ -44,10 +44,11 @@ final class GrpcTransport implements RaftServerRpc {
     /**
      * The transport's dependencies.
      *
-     * @param service receives messages from other masters
+     * @param service receives messages from other members
      * @param callTimeout the timeout for a vote or append
      * @param lease notified when followers respond
      * @param tolerance notified of calls to followers and of incoming messages
+     * @param hints notified of incoming entries
      * @param heartbeat the maximum interval between a leader's calls to a follower
      */
     record Wiring(
@@ -55,6 +56,7 @@ final class GrpcTransport implements RaftServerRpc {
             RaftTransportService service,
             LeadershipLease<RaftPeerId> lease,
             SilenceTolerance tolerance,
+            CommitHints hints,
             Duration callTimeout,
             Duration heartbeat) {}
 
@@ -66,7 +68,7 @@ final class GrpcTransport implements RaftServerRpc {
 
     @Override
     public void start() {
-        wiring.service.open(wiring.tolerance.watching(server));
+        wiring.service.open(wiring.hints.watching(server, wiring.tolerance.watching(server)));
     }
 
     @Override
@@ -82,7 +84,7 @@ final class GrpcTransport implements RaftServerRpc {
     /** Returns an address used only in the library's logs; the master opens the port itself. */
     @Override
     public InetSocketAddress getInetSocketAddress() {
-        ServerAddress self = MasterMember.of(server.getId()).address();
+        ServerAddress self = MemberId.of(server.getId()).address();
         return InetSocketAddress.createUnresolved(self.host(), self.grpcPort());
     }
 
@@ -139,7 +141,7 @@ final class GrpcTransport implements RaftServerRpc {
     }
 
     private byte[] call(ByteString peer, RaftMessage request, Duration timeout) throws IOException {
-        ServerAddress to = MasterMember.of(RaftPeerId.valueOf(peer)).address();
+        ServerAddress to = MemberId.of(RaftPeerId.valueOf(peer)).address();
         ManagedChannel channel = wiring.channels.to(to);
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
         try {
@@ -147,8 +149,8 @@ final class GrpcTransport implements RaftServerRpc {
                     .getBody()
                     .toByteArray();
         } catch (StatusRuntimeException e) {
-            if (Thread.interrupted()) throw new InterruptedIOException("interrupted while calling master " + to);
-            throw new IOException("master " + to + " did not respond: " + GrpcStatusText.of(e.getStatus()), e);
+            if (Thread.interrupted()) throw new InterruptedIOException("interrupted while calling " + to);
+            throw new IOException("server " + to + " did not respond: " + GrpcStatusText.of(e.getStatus()), e);
         }
     }
 }

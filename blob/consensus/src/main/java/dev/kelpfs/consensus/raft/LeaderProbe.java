@@ -66,7 +66,7 @@ final class LeaderProbe implements AutoCloseable {
     }
 
     private ManagedChannel channel(WatchedLeader leader) {
-        return channels.current(MasterMember.of(leader.leader).address());
+        return channels.current(MemberId.of(leader.leader).address());
     }
 
     /** Stops watching. */
@@ -101,7 +101,7 @@ final class LeaderProbe implements AutoCloseable {
             // Try several times, because an exiting process may drop its connections just before its listening port
             // closes.
             for (int attempt = 0; attempt < ATTEMPTS && isFollowed(leader); attempt++) {
-                if (refusesConnections(MasterMember.of(leader.leader).address())) {
+                if (refusesConnections(MemberId.of(leader.leader).address())) {
                     onProcessExit.accept(leader);
                     return;
                 }

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -46,7 +47,7 @@ public final class Membership {
 
     private final RaftServer server;
     private final RaftGroupId group;
-    private final MasterMember self;
+    private final MemberId self;
     private final ClientId client;
     private final AtomicLong callIds;
     private final Runnable appendEmpty;
@@ -59,7 +60,7 @@ public final class Membership {
     Membership(
             RaftServer server,
             RaftGroupId group,
-            MasterMember self,
+            MemberId self,
             ClientId client,
             AtomicLong callIds,
             Runnable appendEmpty) {
@@ -79,15 +80,22 @@ public final class Membership {
      *     progress, the members no longer equal {@code before}, a new member is unreachable, or no majority agreed
      *     within a minute
      */
-    public void change(List<MasterMember> before, List<MasterMember> after) throws IOException {
+    public void change(List<MemberId> before, List<MemberId> after) throws IOException {
+        change(new GroupMembers(before, List.of()), new GroupMembers(after, List.of()));
+    }
+
+    /** Like {@link #change(List, List)}, for a group with learners. */
+    public void change(GroupMembers before, GroupMembers after) throws IOException {
         check(awaitReply(server.setConfigurationAsync(new SetConfigurationRequest(
                 client,
                 self.id(),
                 group,
                 callIds.incrementAndGet(),
                 SetConfigurationRequest.Arguments.newBuilder()
-                        .setServersInCurrentConf(peers(before))
-                        .setServersInNewConf(peers(after))
+                        .setServersInCurrentConf(peers(before.voters()))
+                        .setListenersInCurrentConf(peers(before.learners()))
+                        .setServersInNewConf(peers(after.voters()))
+                        .setListenersInNewConf(learners(after.learners()))
                         .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                         .build()))));
     }
@@ -123,7 +131,7 @@ public final class Membership {
      *
      * @throws IOException if it does not become leader within the timeout
      */
-    public void transferTo(MasterMember next, Duration timeout) throws IOException {
+    public void transferTo(MemberId next, Duration timeout) throws IOException {
         awaitIdleLog();
         check(server.transferLeadership(new TransferLeadershipRequest(
                 client, self.id(), group, callIds.incrementAndGet(), next.id(), timeout.toMillis())));
@@ -160,8 +168,16 @@ public final class Membership {
         }
     }
 
-    private static List<RaftPeer> peers(List<MasterMember> members) {
-        return members.stream().map(MasterMember::peer).toList();
+    private static List<RaftPeer> peers(List<MemberId> members) {
+        return members.stream().map(MemberId::peer).toList();
+    }
+
+    private static List<RaftPeer> learners(List<MemberId> members) {
+        return members.stream()
+                .map(member -> RaftPeer.newBuilder(member.peer())
+                        .setStartupRole(RaftPeerRole.LISTENER)
+                        .build())
+                .toList();
     }
 
     private static void check(RaftClientReply reply) throws IOException {

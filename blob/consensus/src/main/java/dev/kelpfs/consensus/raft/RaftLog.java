@@ -1,6 +1,5 @@
 package dev.kelpfs.consensus.raft;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.ApplyResult;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.MasterState;
@@ -9,7 +8,6 @@ import dev.kelpfs.consensus.state.NotCommittedException;
 import dev.kelpfs.consensus.state.StartupQuietPeriod;
 import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
-import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.rpc.RpcChannels;
@@ -17,137 +15,31 @@ import dev.kelpfs.wire.kelp.ChangeRegistry;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
-import org.apache.ratis.metrics.MetricRegistries;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftClientReply;
-import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.DivisionInfo;
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
-import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The log replicated across masters: a command is committed once a majority has it on disk. Leadership is read from the
- * Raft library after each notification and is also polled, because the library does not report every change.
- */
+/** The log replicated across masters: a command is committed once a majority has it on disk. */
 public final class RaftLog implements StateLog {
     private static final Logger LOG = LoggerFactory.getLogger(RaftLog.class);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
-    private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(20);
-    private static final Duration FAST_POLL_TIME = Duration.ofSeconds(2);
-    private static final Duration TRANSFER_TIMEOUT = Duration.ofMillis(1500);
     private static final int WARM_UP_COMMANDS = 20;
 
-    static {
-        // Register a no-op reporter. Otherwise the library exports its metrics over JMX, which slows every startup and
-        // is never read.
-        MetricRegistries.global().addReporterRegistration(_ -> {}, _ -> {});
-    }
-
-    private final RaftSettings settings;
-    private final RaftGroupId group;
-    private final ClientId client;
-    private final AtomicLong callIds = new AtomicLong();
-    private final MasterStateMachine state;
-    private final LeadershipLease<RaftPeerId> lease;
-    private final LeaderProbe probe;
-    private final SilenceTolerance tolerance;
-    private final RaftServer server;
-    private final RaftServer.Division division;
+    private final RaftReplica<MasterStateMachine> replica;
     private final Ticker ticker;
-    private final Thread watch = Thread.ofVirtual().name("kelp-raft-watch").unstarted(this::watch);
     private final Thread warmUp =
             Thread.ofPlatform().daemon().name("kelp-raft-warm-up").unstarted(this::warmUp);
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition mayHaveChanged = lock.newCondition();
-
-    @GuardedBy("lock")
-    private boolean changed;
-    /**
-     * Leadership listeners. Each is called once on the thread that registers it, and afterwards on the watcher thread.
-     */
-    @GuardedBy("listeners")
-    private final List<Consumer<Leadership>> listeners = new ArrayList<>();
-    /**
-     * The last leader whose process exited. The Raft library keeps reporting it as the leader until the next election.
-     */
-    private volatile @Nullable LostLeader lost;
-    /** The reason that nothing can be committed any more, or empty if the log is healthy. */
-    private volatile String failure = "";
-    /** The term of the last known leader, or 0 if no leader has been seen yet. */
-    @GuardedBy("listeners")
-    private long leaderTerm;
-    /** The leadership last published to listeners. Written only while holding {@link #listeners}. */
-    private volatile Leadership leadership = new Leadership.Following(0, Optional.empty());
-
-    private record LostLeader(LeaderProbe.WatchedLeader leader, long sinceNanos) {}
-
-    private RaftLog(
-            RaftSettings settings,
-            Disk disk,
-            Ticker ticker,
-            RandomGenerator random,
-            RpcChannels channels,
-            RaftTransportService transportService)
-            throws IOException {
-        this.settings = settings;
+    private RaftLog(RaftReplica<MasterStateMachine> replica, Ticker ticker) {
+        this.replica = replica;
         this.ticker = ticker;
-        this.group = RaftGroupId.valueOf(settings.group());
-        this.client = ClientId.valueOf(new UUID(random.nextLong(), random.nextLong()));
-        this.state = new MasterStateMachine(disk, this::schedulePoll, this::fail);
-        this.lease = new LeadershipLease<>(ticker, settings.election().min());
-        this.tolerance = new SilenceTolerance(ticker, settings.election().heartbeat());
-        GrpcTransport.Wiring wiring = new GrpcTransport.Wiring(
-                channels,
-                transportService,
-                lease,
-                tolerance,
-                settings.election().max().plus(settings.election().max()),
-                settings.election().heartbeat());
-        this.server = RaftServer.newBuilder()
-                .setServerId(settings.self().id())
-                .setStateMachine(state)
-                .setGroup(RaftGroup.valueOf(
-                        group,
-                        settings.founders().stream().map(MasterMember::peer).toArray(RaftPeer[]::new)))
-                .setProperties(RaftProperties.of(settings))
-                .setParameters(GrpcRpcType.parameters(wiring))
-                .setOption(RaftStorage.StartupOption.RECOVER)
-                .build();
-        this.division = server.getDivision(group);
-        FastElection election =
-                new FastElection(server, division, settings.self().id());
-        this.probe = new LeaderProbe(channels, wiring.callTimeout(), exitedLeader -> {
-            lost = new LostLeader(exitedLeader, ticker.nanos());
-            tolerance.leaderExited();
-            schedulePoll();
-            election.electInTurn(exitedLeader);
-        });
     }
 
     /**
@@ -164,18 +56,22 @@ public final class RaftLog implements StateLog {
             RpcChannels channels,
             RaftTransportService transportService)
             throws IOException {
-        disk.createPrivateDirectory(settings.directory());
-        RaftLog log = new RaftLog(settings, disk, ticker, random, channels, transportService);
-        try {
-            JmxRegistrationBypass.runWithBypass(log.server::start);
-        } catch (IOException | RuntimeException e) {
-            log.server.close();
-            throw e;
-        }
-        log.tolerance.start();
-        log.watch.start();
+        RaftReplica.Kind<MasterStateMachine> kind = new RaftReplica.Kind<>(
+                RaftProperties.MASTERS,
+                (onLeaderChange, onFailure) -> new MasterStateMachine(disk, onLeaderChange, onFailure),
+                bytes(noOp()));
+        RaftLog log =
+                new RaftLog(RaftReplica.open(settings, kind, disk, ticker, random, channels, transportService), ticker);
         log.warmUp.start();
         return log;
+    }
+
+    private static MasterCommand noOp() {
+        return StateCommands.changeRegistry(ChangeRegistry.getDefaultInstance());
+    }
+
+    private static ByteString bytes(MasterCommand command) {
+        return UnsafeByteOperations.unsafeWrap(command.toByteArray());
     }
 
     /**
@@ -187,10 +83,8 @@ public final class RaftLog implements StateLog {
         try {
             MethodHandles.lookup().ensureInitialized(SegmentedRaftLogOutputStream.class);
             StartupQuietPeriod.await(this, ticker);
-            for (int i = 0; i < WARM_UP_COMMANDS && leadership instanceof Leadership.Following; i++) {
-                propose(StateCommands.changeRegistry(ChangeRegistry.getDefaultInstance()))
-                        .exceptionally(_ -> null)
-                        .join();
+            for (int i = 0; i < WARM_UP_COMMANDS && leadership() instanceof Leadership.Following; i++) {
+                propose(noOp()).exceptionally(_ -> null).join();
             }
         } catch (IllegalAccessException | RuntimeException failure) {
             LOG.debug("Raft log warm-up failed", failure);
@@ -204,239 +98,63 @@ public final class RaftLog implements StateLog {
         Optional<NotCommittedException> tooLarge = StateLog.tooLarge(command);
         if (tooLarge.isPresent()) return CompletableFuture.failedFuture(tooLarge.get());
         CompletableFuture<ApplyResult> result = new CompletableFuture<>();
-        try {
-            server.submitClientRequestAsync(request(command))
-                    .whenComplete((reply, failed) -> finish(result, reply, failed));
-        } catch (IOException e) {
-            result.completeExceptionally(new NotCommittedException(String.valueOf(e.getMessage()), e));
-        }
+        replica.submit(bytes(command)).whenComplete((reply, failed) -> {
+            if (failed != null) result.completeExceptionally(failed);
+            else result.complete(MasterStateMachine.applied(reply));
+        });
         return result;
-    }
-
-    private RaftClientRequest request(MasterCommand command) {
-        return RaftClientRequest.newBuilder()
-                .setClientId(client)
-                .setServerId(settings.self().id())
-                .setGroupId(group)
-                .setCallId(callIds.incrementAndGet())
-                .setMessage(Message.valueOf(UnsafeByteOperations.unsafeWrap(command.toByteArray())))
-                .setType(RaftClientRequest.writeRequestType())
-                .build();
-    }
-
-    private static void finish(CompletableFuture<ApplyResult> result, RaftClientReply reply, Throwable failed) {
-        if (failed != null) {
-            result.completeExceptionally(new NotCommittedException(String.valueOf(failed.getMessage()), failed));
-        } else if (!reply.isSuccess()) {
-            String reason = reply.getException() == null
-                    ? "no reason given"
-                    : String.valueOf(reply.getException().getMessage());
-            result.completeExceptionally(new NotCommittedException(reason, reply.getException()));
-        } else {
-            result.complete(MasterStateMachine.applied(reply.getMessage()));
-        }
     }
 
     @Override
     public <T> T read(Function<MasterState, T> reader) {
-        return state.read(reader);
+        return replica.state().read(reader);
     }
 
     @Override
     public Leadership leadership() {
-        return leadership;
+        return replica.leadership();
     }
 
     @Override
     public boolean holdsLease() {
-        return leadership instanceof Leadership.Leading(long term)
-                && lease.isValid(settings.self().id(), voters(), term);
+        return replica.holdsLease();
     }
 
     @Override
     public void onLeadership(Consumer<Leadership> listener) {
-        synchronized (listeners) {
-            listeners.add(listener);
-            listener.accept(leadership);
-        }
+        replica.onLeadership(listener);
     }
 
     @Override
     public List<MemberProgress> progress() {
-        return ReplicationProgress.of(
-                division, settings.self().id(), lease, settings.election().heartbeat());
+        return replica.progress();
     }
 
     /** Returns the voting members, as known to this master. */
-    public List<MasterMember> members() {
-        return voters().stream().map(MasterMember::of).toList();
+    public List<MemberId> members() {
+        return replica.members();
     }
 
     /**
      * Returns the voting members, including those of the old configuration during a membership change. A master that is
      * not in this list cannot rejoin automatically.
      */
-    public List<MasterMember> membersBeforeAndAfter() {
-        RaftConfiguration current = division.getRaftConf();
-        return Stream.concat(current.getCurrentPeers().stream(), current.getPreviousPeers().stream())
-                .map(RaftPeer::getId)
-                .distinct()
-                .map(MasterMember::of)
-                .toList();
+    public List<MemberId> membersBeforeAndAfter() {
+        return replica.membersBeforeAndAfter();
     }
 
-    public MasterMember self() {
-        return settings.self();
+    public MemberId self() {
+        return replica.self();
     }
 
     /** Returns the other members that have responded, ordered by their latest response, most recent first. */
-    public List<MasterMember> others() {
-        List<RaftPeerId> others =
-                voters().stream().filter(id -> !id.equals(settings.self().id())).toList();
-        return lease.latestFirst(others).stream().map(MasterMember::of).toList();
+    public List<MemberId> others() {
+        return replica.others();
     }
 
     /** Returns the handler for membership and leadership changes, which only the leader can perform. */
     public Membership membership() {
-        return new Membership(
-                server,
-                group,
-                settings.self(),
-                client,
-                callIds,
-                () -> propose(StateCommands.changeRegistry(ChangeRegistry.getDefaultInstance())));
-    }
-
-    private List<RaftPeerId> voters() {
-        return division.getRaftConf().getCurrentPeers().stream()
-                .map(RaftPeer::getId)
-                .toList();
-    }
-
-    private void schedulePoll() {
-        lock.lock();
-        try {
-            changed = true;
-            mayHaveChanged.signal();
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void fail(String reason) {
-        LOG.error("This master has stopped participating in Raft: {}", reason);
-        failure = reason;
-        schedulePoll();
-    }
-
-    private void watch() {
-        try {
-            long lastChange = ticker.nanos();
-            while (true) {
-                if (publish(current())) lastChange = ticker.nanos();
-                boolean settled = ticker.since(lastChange).compareTo(FAST_POLL_TIME) > 0;
-                lock.lock();
-                try {
-                    if (!changed) {
-                        mayHaveChanged.await(
-                                (settled ? POLL_INTERVAL : FAST_POLL_INTERVAL).toNanos(), TimeUnit.NANOSECONDS);
-                    }
-                    if (changed) lastChange = ticker.nanos();
-                    changed = false;
-                } finally {
-                    lock.unlock();
-                }
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    /**
-     * Publishes the leadership to the listeners.
-     *
-     * @return true if it changed
-     */
-    private boolean publish(Leadership current) {
-        synchronized (listeners) {
-            // The failed state is terminal, so ignore any leadership value that was read before the failure.
-            if (current.equals(leadership) || leadership instanceof Leadership.Failed) return false;
-            leadership = current;
-            noteLeader(current);
-            listeners.forEach(listener -> listener.accept(current));
-            return true;
-        }
-    }
-
-    /**
-     * Records the current leader. If the previous leader was replaced without a detected process exit, it may just have
-     * been slow, so the change is counted toward the election delay.
-     */
-    @GuardedBy("listeners")
-    private void noteLeader(Leadership current) {
-        boolean isKnown = current instanceof Leadership.Leading
-                || (current instanceof Leadership.Following(var _, var leader) && leader.isPresent());
-        if (!isKnown || current.term() == leaderTerm) return;
-        LostLeader last = lost;
-        if (leaderTerm > 0 && (last == null || last.leader.term() != leaderTerm)) tolerance.leaderChanged();
-        leaderTerm = current.term();
-    }
-
-    private Leadership current() {
-        DivisionInfo info = division.getInfo();
-        long term = info.getCurrentTerm();
-        if (failure.isEmpty() && !info.isAlive())
-            failure = "its log was closed after a failure; see the preceding log lines for the cause";
-        if (!failure.isEmpty()) return new Leadership.Failed(term, failure);
-        if (info.isLeader()) {
-            // A leader that has not yet applied all entries from earlier terms has stale state.
-            return info.isLeaderReady()
-                    ? new Leadership.Leading(term)
-                    : new Leadership.Following(term, Optional.empty());
-        }
-        RaftPeerId leader = info.getLeaderId();
-        if (leader != null && !leader.equals(settings.self().id())) {
-            LeaderProbe.WatchedLeader followed = new LeaderProbe.WatchedLeader(leader, term);
-            if (isLost(followed)) return new Leadership.Following(term, Optional.empty());
-            probe.follow(followed);
-        }
-        return new Leadership.Following(
-                term,
-                leader == null
-                        ? Optional.<ServerAddress>empty()
-                        : Optional.of(MasterMember.of(leader).address()));
-    }
-
-    /**
-     * Returns whether the leader was recently detected as dead. The detection expires: if no election follows, the
-     * leader is probably alive and merely refused one connection.
-     */
-    private boolean isLost(LeaderProbe.WatchedLeader leader) {
-        LostLeader last = lost;
-        return last != null
-                && leader.equals(last.leader)
-                && ticker.since(last.sinceNanos).compareTo(FAST_POLL_TIME) < 0;
-    }
-
-    /** Transfers leadership to avoid an election timeout, then leaves the Raft group. */
-    @Override
-    public void close() throws IOException {
-        transferLeadership();
-        probe.close();
-        tolerance.close();
-        watch.interrupt();
-        warmUp.interrupt();
-        publish(new Leadership.Failed(division.getInfo().getCurrentTerm(), "this master is shutting down"));
-        server.close();
-    }
-
-    /** Stops without transferring leadership, like a killed process. */
-    void abandon() throws IOException {
-        probe.close();
-        tolerance.close();
-        watch.interrupt();
-        warmUp.interrupt();
-        server.close();
+        return replica.membership();
     }
 
     /**
@@ -444,25 +162,19 @@ public final class RaftLog implements StateLog {
      * follower.
      */
     public void transferLeadership() {
-        if (!(leadership instanceof Leadership.Leading) || others().isEmpty()) return;
-        long startNanos = ticker.nanos();
-        String reason = "";
-        long term;
-        do {
-            term = division.getInfo().getCurrentTerm();
-            for (MasterMember other : others()) {
-                try {
-                    membership().transferTo(other, TRANSFER_TIMEOUT);
-                    return;
-                } catch (IOException e) {
-                    if (!division.getInfo().isLeader()) return;
-                    reason = other.address() + ": " + e.getMessage();
-                }
-            }
-            // Retry if the term has changed, which means that the successor lost its election and this master was
-            // re-elected.
-        } while (division.getInfo().getCurrentTerm() != term
-                && ticker.since(startNanos).compareTo(TRANSFER_TIMEOUT) < 0);
-        LOG.info("Failed to transfer leadership before shutdown; {}", reason);
+        replica.transferLeadership();
+    }
+
+    /** Transfers leadership to avoid an election timeout, then leaves the Raft group. */
+    @Override
+    public void close() throws IOException {
+        warmUp.interrupt();
+        replica.close();
+    }
+
+    /** Stops without transferring leadership, like a killed process. */
+    void abandon() throws IOException {
+        warmUp.interrupt();
+        replica.abandon();
     }
 }

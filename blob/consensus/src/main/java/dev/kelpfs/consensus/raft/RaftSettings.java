@@ -17,18 +17,13 @@ import java.util.UUID;
  *     is opened
  */
 public record RaftSettings(
-        Path directory,
-        MasterMember self,
-        UUID group,
-        List<MasterMember> founders,
-        ElectionTimeout election,
-        boolean alone) {
+        Path directory, MemberId self, UUID group, List<MemberId> founders, ElectionTimeout election, boolean alone) {
     public RaftSettings {
         founders = List.copyOf(founders);
     }
 
     /** Creates settings in which the master is considered alone if it is the sole founder. */
-    RaftSettings(Path directory, MasterMember self, UUID group, List<MasterMember> founders, ElectionTimeout election) {
+    RaftSettings(Path directory, MemberId self, UUID group, List<MemberId> founders, ElectionTimeout election) {
         this(directory, self, group, founders, election, founders.equals(List.of(self)));
     }
 

@@ -16,7 +16,7 @@ import org.apache.ratis.server.protocol.RaftServerProtocol;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gRPC service that receives Raft messages from other masters. Messages are rejected until this master has a Raft
+ * The gRPC service that receives Raft messages from other members. Messages are rejected until this member has a Raft
  * server. They are handled on dedicated platform threads, because load from thousands of volume servers could starve
  * virtual threads and delay heartbeats long enough to trigger an election. Thread-safe.
  */
@@ -55,7 +55,7 @@ public final class RaftTransportService extends RaftTransportImplBase {
         RaftServerProtocol server = raftServer;
         if (server == null) {
             responseObserver.onError(Status.UNAVAILABLE
-                    .withDescription("this master has not joined a Raft group yet")
+                    .withDescription("this server has not joined a Raft group yet")
                     .asRuntimeException());
             return;
         }
@@ -65,7 +65,7 @@ public final class RaftTransportService extends RaftTransportImplBase {
             threads.execute(() -> serve(server, request, responseObserver));
         } catch (RejectedExecutionException e) {
             responseObserver.onError(Status.UNAVAILABLE
-                    .withDescription("this master is already handling " + MAX_THREADS + " Raft messages")
+                    .withDescription("this server is already handling " + MAX_THREADS + " Raft messages")
                     .asRuntimeException());
         }
     }

@@ -43,11 +43,7 @@ final class ReplicationProgress {
             Optional<Duration> silent = follower.map(
                     state -> lease.silence(id, info.getCurrentTerm()).orElse(state.silent));
             members.add(new MemberProgress(
-                    MasterMember.of(id).address(),
-                    leads,
-                    LeaderContact.of(leads, silent, heartbeat),
-                    lagEntries,
-                    silent));
+                    MemberId.of(id).address(), leads, LeaderContact.of(leads, silent, heartbeat), lagEntries, silent));
         }
         return members;
     }

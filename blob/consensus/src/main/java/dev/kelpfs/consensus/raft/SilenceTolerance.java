@@ -11,12 +11,6 @@ import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
-import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.protocol.RaftServerProtocol;
@@ -176,11 +170,9 @@ final class SilenceTolerance implements AutoCloseable {
     }
 
     /** A Raft server wrapper that records the last message from the leader. */
-    private final class ObservedServer implements RaftServerProtocol {
-        private final RaftServerProtocol delegate;
-
+    private final class ObservedServer extends ForwardingProtocol {
         private ObservedServer(RaftServerProtocol delegate) {
-            this.delegate = delegate;
+            super(delegate);
         }
 
         @Override
@@ -188,27 +180,11 @@ final class SilenceTolerance implements AutoCloseable {
             LastHeartbeat last = lastHeartbeat;
             if (last != null && last.isSameLeader(request))
                 paused(ticker.since(last.nanos).minus(heartbeat));
-            AppendEntriesReplyProto reply = delegate.appendEntries(request);
+            AppendEntriesReplyProto reply = super.appendEntries(request);
             if (reply.getResult() != AppendResult.NOT_LEADER)
                 lastHeartbeat =
                         new LastHeartbeat(request.toBuilder().clearEntries().build(), ticker.nanos());
             return reply;
-        }
-
-        @Override
-        public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-            return delegate.requestVote(request);
-        }
-
-        @Override
-        public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-            return delegate.installSnapshot(request);
-        }
-
-        @Override
-        public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
-                throws IOException {
-            return delegate.startLeaderElection(request);
         }
     }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.KnownCluster;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Step;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.core.ServerAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +22,8 @@ class BootstrapDecisionTest {
     private static final List<ServerAddress> ALL = List.of(A, B, C);
     private static final UUID GROUP = new UUID(1, 2);
 
-    private static MasterMember member(ServerAddress address) {
-        return new MasterMember(address, "first");
+    private static MemberId member(ServerAddress address) {
+        return new MemberId(address, "first");
     }
 
     private static MasterStatus empty(ServerAddress self, List<ServerAddress> peers) {
@@ -155,7 +155,7 @@ class BootstrapDecisionTest {
                 .as("another cluster")
                 .isFalse();
         assertThat(BootstrapDecision.isRemoved(
-                        new MasterMember(A, "new"), GROUP, 4, List.of(inCluster(B, ALL, Optional.of(B), 4))))
+                        new MemberId(A, "new"), GROUP, 4, List.of(inCluster(B, ALL, Optional.of(B), 4))))
                 .as("same address, but the directory was lost")
                 .isTrue();
         assertThat(BootstrapDecision.isRemoved(member(D), GROUP, 4, List.of())).isFalse();

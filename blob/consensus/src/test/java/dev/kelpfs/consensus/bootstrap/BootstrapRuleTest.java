@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Step;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.core.ServerAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -22,8 +22,8 @@ class BootstrapRuleTest {
     private static final UUID GROUP = new UUID(1, 2);
     private static final UUID OTHER = new UUID(3, 4);
 
-    private static MasterMember member(ServerAddress address) {
-        return new MasterMember(address, "first");
+    private static MemberId member(ServerAddress address) {
+        return new MemberId(address, "first");
     }
 
     private static MasterStatus fresh(ServerAddress self) {
@@ -168,7 +168,7 @@ class BootstrapRuleTest {
         assertThat(next(bound, with(A, OTHER, fresh(A)))).isInstanceOf(Step.WithdrawEndorsement.class);
         assertThat(next(bound, with(C, OTHER, fresh(A)))).isInstanceOf(Step.WithdrawEndorsement.class);
         MasterStatus lost =
-                new MasterStatus(new MasterMember(A, "second"), ALL, Optional.empty(), "", 0, true, Optional.empty());
+                new MasterStatus(new MemberId(A, "second"), ALL, Optional.empty(), "", 0, true, Optional.empty());
         assertThat(next(bound, lost, fresh(C))).isInstanceOf(Step.WithdrawEndorsement.class);
         assertThat(reason(next(bound, lost)))
                 .contains("directory has since been lost")

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.KnownCluster;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.faulty.Fault;
 import dev.kelpfs.disk.faulty.FaultPlan;
@@ -68,7 +68,7 @@ final class BootstrapSimulation {
                 StoredIdentity identity = StoredIdentity.open(disk, DIRECTORY, random);
                 boolean majorityIsEnough = mayUseBootstrap && random.nextBoolean();
                 MasterStatus standing = new MasterStatus(
-                        new MasterMember(address, identity.incarnation()),
+                        new MemberId(address, identity.incarnation()),
                         addresses,
                         Optional.empty(),
                         "",
@@ -93,7 +93,7 @@ final class BootstrapSimulation {
             return vote.identity()
                     .cluster()
                     .map(cluster -> {
-                        List<MasterMember> founders = foundings.getOrDefault(cluster.group(), List.of());
+                        List<MemberId> founders = foundings.getOrDefault(cluster.group(), List.of());
                         KnownCluster known = new KnownCluster(
                                 cluster.group(), cluster.clusterId(), founders, leader(cluster.group(), founders), 1);
                         return new MasterStatus(
@@ -173,7 +173,7 @@ final class BootstrapSimulation {
     private final List<ServerAddress> addresses;
     private final List<Machine> machines = new ArrayList<>();
     private final List<Event> pending = new ArrayList<>();
-    private final Map<UUID, List<MasterMember>> foundings = new HashMap<>();
+    private final Map<UUID, List<MemberId>> foundings = new HashMap<>();
     /** Pairs of masters that cannot reach each other. */
     private final Set<Set<ServerAddress>> partitions = new HashSet<>();
 
@@ -285,7 +285,7 @@ final class BootstrapSimulation {
         }
     }
 
-    private Optional<ServerAddress> leader(UUID group, List<MasterMember> founders) {
+    private Optional<ServerAddress> leader(UUID group, List<MemberId> founders) {
         List<Machine> present = new ArrayList<>();
         for (Machine machine : machines) {
             BootstrapVote vote = machine.process;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Step;
-import dev.kelpfs.consensus.raft.MasterMember;
+import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.faulty.Fault;
@@ -31,12 +31,12 @@ class BootstrapVoteTest {
 
     private final RandomGenerator random = Seed.announced("BootstrapVoteTest").random();
     private final MasterStatus founder =
-            status(A, "a").with(Optional.of(new Endorsement(new MasterMember(A, "a"), new UUID(1, 2))));
+            status(A, "a").with(Optional.of(new Endorsement(new MemberId(A, "a"), new UUID(1, 2))));
     private final MasterStatus withdrawn = status(A, "a");
 
     private static MasterStatus status(ServerAddress self, String incarnation) {
         return new MasterStatus(
-                new MasterMember(self, incarnation), List.of(A, B, C), Optional.empty(), "", 0, true, Optional.empty());
+                new MemberId(self, incarnation), List.of(A, B, C), Optional.empty(), "", 0, true, Optional.empty());
     }
 
     private BootstrapVote open(Disk disk) throws IOException {

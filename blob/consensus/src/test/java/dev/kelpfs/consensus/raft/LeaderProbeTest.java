@@ -40,7 +40,7 @@ class LeaderProbeTest {
                 LeaderProbe probe = new LeaderProbe(channels, Duration.ofSeconds(10), gone::add)) {
             RpcServer server = serve(runtime, 0);
             ServerAddress address = new ServerAddress("127.0.0.1", 1, server.port());
-            probe.follow(new WatchedLeader(new MasterMember(address, "first").id(), 1));
+            probe.follow(new WatchedLeader(new MemberId(address, "first").id(), 1));
             int detected = 0;
             // A connection that breaks immediately may go unnoticed.
             for (int round = 0; round < MAX_ROUNDS && detected < EXPECTED_DETECTIONS; round++) {

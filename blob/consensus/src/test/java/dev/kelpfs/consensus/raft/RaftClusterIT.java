@@ -79,7 +79,7 @@ class RaftClusterIT {
     private static boolean replacesKilledLeader(Path directory) throws Exception {
         List<RaftNode> nodes = new ArrayList<>();
         for (int i = 0; i < 3; i++) nodes.add(new RaftNode(directory.resolve(Integer.toString(i)), "a"));
-        List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
+        List<MemberId> members = nodes.stream().map(node -> node.member).toList();
         // The timeout is longer than the test, so missed heartbeats alone cannot trigger an election.
         RaftSettings.ElectionTimeout longTimeout = RaftSettings.ElectionTimeout.from(Duration.ofMinutes(10));
         RaftNode first = nodes.removeFirst();
@@ -112,7 +112,7 @@ class RaftClusterIT {
                 RaftSettings.ElectionTimeout.from(Duration.ofMinutes(10)).withHeartbeat(Duration.ofMillis(50));
         List<RaftNode> nodes = new ArrayList<>();
         for (int i = 0; i < 2; i++) nodes.add(new RaftNode(directory.resolve(Integer.toString(i)), "a"));
-        List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
+        List<MemberId> members = nodes.stream().map(node -> node.member).toList();
         try {
             nodes.get(1).open(GROUP, members, election);
             RaftLog leader = nodes.get(0).openEager(GROUP, members, election);
@@ -193,7 +193,7 @@ class RaftClusterIT {
             RaftNode leader = leader(nodes);
             RaftNode follower =
                     nodes.stream().filter(node -> node != leader).findFirst().orElseThrow();
-            List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
+            List<MemberId> members = nodes.stream().map(node -> node.member).toList();
             long highest = 0;
             for (int missing : List.of(1, 32, 63, 64, 65, 96, 127, 128, 129)) {
                 follower.closeLog();
@@ -288,7 +288,7 @@ class RaftClusterIT {
      * @param witness a member of the new configuration, used to detect a change that was already applied
      */
     private static void change(RaftNode leader, List<RaftNode> next, RaftNode witness) throws InterruptedException {
-        List<MasterMember> expected = next.stream().map(node -> node.member).toList();
+        List<MemberId> expected = next.stream().map(node -> node.member).toList();
         Await.until("the members are " + expected, LIMIT, () -> {
             if (Set.copyOf(witness.log.members()).equals(Set.copyOf(expected))) return true;
             leader.log.membership().change(leader.log.members(), expected);
@@ -299,7 +299,7 @@ class RaftClusterIT {
     private static List<RaftNode> cluster(TestDirectory directory, int size) throws IOException {
         List<RaftNode> nodes = new ArrayList<>();
         for (int i = 0; i < size; i++) nodes.add(new RaftNode(directory.resolve(Integer.toString(i)), "a"));
-        List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
+        List<MemberId> members = nodes.stream().map(node -> node.member).toList();
         for (RaftNode node : nodes.subList(1, size)) node.open(GROUP, members, LONG_TIMEOUT);
         nodes.getFirst().openEager(GROUP, members, LONG_TIMEOUT);
         return nodes;

@@ -80,7 +80,7 @@ abstract class RaftLogContract extends StateLogContract {
 
     @Override
     protected StateLog open() throws Exception {
-        List<MasterMember> members = nodes.stream().map(node -> node.member).toList();
+        List<MemberId> members = nodes.stream().map(node -> node.member).toList();
         // Open the first node last, so that the others are up when it requests their votes.
         for (RaftNode node : nodes.reversed()) {
             node.forgetClosed();

@@ -29,7 +29,7 @@ final class RaftNode implements AutoCloseable {
     private final RaftTransportService transportService = new RaftTransportService();
     private final RpcServer server;
     private final Path directory;
-    final MasterMember member;
+    final MemberId member;
 
     @Nullable
     RaftLog log;
@@ -39,16 +39,15 @@ final class RaftNode implements AutoCloseable {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         this.server =
                 RpcServer.start(runtime, RpcServerOptions.on(List.of(anyPort)), List.of(transportService), () -> "id");
-        this.member = new MasterMember(new ServerAddress("127.0.0.1", 1, server.port()), incarnation);
+        this.member = new MemberId(new ServerAddress("127.0.0.1", 1, server.port()), incarnation);
     }
 
-    RaftLog open(UUID group, List<MasterMember> founders, RaftSettings.ElectionTimeout election) throws IOException {
+    RaftLog open(UUID group, List<MemberId> founders, RaftSettings.ElectionTimeout election) throws IOException {
         return open(new RaftSettings(directory, member, group, founders, election));
     }
 
     /** Opens a log that starts an election immediately, regardless of the timeout. */
-    RaftLog openEager(UUID group, List<MasterMember> founders, RaftSettings.ElectionTimeout election)
-            throws IOException {
+    RaftLog openEager(UUID group, List<MemberId> founders, RaftSettings.ElectionTimeout election) throws IOException {
         return open(new RaftSettings(directory, member, group, founders, election, true));
     }
 

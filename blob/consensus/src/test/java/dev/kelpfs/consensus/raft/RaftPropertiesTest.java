@@ -14,9 +14,11 @@ class RaftPropertiesTest {
     /** The library monitors process pauses, and by default closes its server after a one-minute pause. */
     @Test
     void survivesDayLongSuspend() {
-        MasterMember self = new MasterMember(new ServerAddress("a", 9333, 19333), "1");
-        var properties = RaftProperties.of(new RaftSettings(
-                Path.of("raft"), self, new UUID(1, 1), List.of(self), RaftSettings.ElectionTimeout.DEFAULT));
+        MemberId self = new MemberId(new ServerAddress("a", 9333, 19333), "1");
+        var properties = RaftProperties.of(
+                new RaftSettings(
+                        Path.of("raft"), self, new UUID(1, 1), List.of(self), RaftSettings.ElectionTimeout.DEFAULT),
+                RaftProperties.MASTERS);
         assertThat(RaftServerConfigKeys.closeThreshold(properties).toLong(TimeUnit.DAYS))
                 .isGreaterThan(1);
     }

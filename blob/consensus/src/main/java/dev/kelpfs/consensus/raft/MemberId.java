@@ -6,33 +6,33 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 
 /**
- * A master as a member of the Raft group. A new state directory has a new incarnation, so that votes cast from a lost
+ * A master or filer as a member of a Raft group. A new state directory has a new incarnation, so that votes cast from a lost
  * directory never count for its replacement.
  *
  * @param incarnation a random string without slashes, stored in the state directory
  */
-public record MasterMember(ServerAddress address, String incarnation) {
+public record MemberId(ServerAddress address, String incarnation) {
     private static final char SEPARATOR = '/';
     /** Substitute for colons in ids, which the library uses in JMX names that must not contain colons. */
     private static final char COLON_SUBSTITUTE = '!';
 
-    public MasterMember {
+    public MemberId {
         if (incarnation.isEmpty() || incarnation.indexOf(SEPARATOR) >= 0) {
             throw new IllegalArgumentException(
                     "incarnation must be non-empty and contain no slash, got \"" + incarnation + "\"");
         }
     }
 
-    public static MasterMember of(RaftMember message) {
-        return new MasterMember(ServerAddress.parse(message.getAddress()), message.getIncarnation());
+    public static MemberId of(RaftMember message) {
+        return new MemberId(ServerAddress.parse(message.getAddress()), message.getIncarnation());
     }
 
     /** Parses an id created by {@link #id}. */
-    static MasterMember of(RaftPeerId id) {
+    static MemberId of(RaftPeerId id) {
         String text = id.toString();
         int separator = text.lastIndexOf(SEPARATOR);
-        if (separator < 0) throw new IllegalArgumentException("invalid master id: " + text);
-        return new MasterMember(
+        if (separator < 0) throw new IllegalArgumentException("invalid member id: " + text);
+        return new MemberId(
                 ServerAddress.parse(text.substring(0, separator).replace(COLON_SUBSTITUTE, ':')),
                 text.substring(separator + 1));
     }
@@ -54,9 +54,7 @@ public record MasterMember(ServerAddress address, String incarnation) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof MasterMember that
-                && address.equals(that.address)
-                && incarnation.equals(that.incarnation);
+        return other instanceof MemberId that && address.equals(that.address) && incarnation.equals(that.incarnation);
     }
 
     @Override
