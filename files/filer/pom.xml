@@ -27,6 +27,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-store</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-consensus</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-master</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-volume</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>

@@ -157,6 +157,7 @@ enum RpcPermissions {
               Health
               ForgetServer always
               ChangeRepairs always
+              UpdateFilerGroup always
             kelp_pb.Entries
               Modify large
               Store large
@@ -168,13 +169,18 @@ enum RpcPermissions {
             kelp_pb.EntriesStreams
               Create
               Modify
-            kelp_pb.FilerReplication
-              Follow always
+            kelp_pb.FilerGroup
+              Join always
               Status always
-              Digests always
-              Forget always
+              Remove always
+            kelp_pb.RaftLeader
+              Propose always large
+              ReadIndex always
+              CurrentTerm always
             kelp_pb.Requests
               Read
+            kelp_pb.FilerDigests
+              Digests always
             kelp_pb.Process
               Flags always
             grpc.reflection.v1.ServerReflection

@@ -62,7 +62,7 @@ public class KelpException extends IOException {
         this.explanation = "";
     }
 
-    KelpException(String message, @Nullable Throwable cause, Reason reason) {
+    protected KelpException(String message, @Nullable Throwable cause, Reason reason) {
         this(message, cause, reason, "");
     }
 

@@ -35,6 +35,7 @@ import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
 import dev.kelpfs.wire.kelp.ClusterHealth;
 import dev.kelpfs.wire.kelp.FailedWrite;
+import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.ForgetServerRequest;
 import dev.kelpfs.wire.kelp.LeaderView;
 import io.grpc.BindableService;
@@ -249,6 +250,11 @@ final class MasterEndpoints {
         @Override
         public String changeRepairs(ChangeRepairsRequest request) throws IOException, InterruptedException {
             return leading().repairControl.change(request);
+        }
+
+        @Override
+        public FilerGroupRecord updateFilerGroup(FilerGroupRecord record) throws IOException, InterruptedException {
+            return leading().filerStores.updateGroup(record);
         }
     }
 

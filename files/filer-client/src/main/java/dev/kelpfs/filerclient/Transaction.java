@@ -5,6 +5,7 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRemoval;
+import dev.kelpfs.wire.kelp.ListedRange;
 import dev.kelpfs.wire.kelp.LockedPaths;
 import dev.kelpfs.wire.kelp.PlacedEntry;
 import dev.kelpfs.wire.kelp.TransactionRequest;
@@ -15,6 +16,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -172,6 +174,23 @@ public final class Transaction {
     public boolean isEmpty(String directory) throws FilerException {
         send(TransactionRequest.newBuilder().setLookInto(directory));
         return await(ResponseCase.IS_EMPTY).getIsEmpty();
+    }
+
+    /**
+     * Lists a directory without this transaction's changes. The transaction is repeated if the result changes through
+     * another filer before the commit.
+     *
+     * @param after the exclusive start name
+     * @param limit the maximum number of entries, from 1 to 1,024
+     */
+    public List<Entry> list(String directory, String after, String prefix, int limit) throws FilerException {
+        send(TransactionRequest.newBuilder()
+                .setList(ListedRange.newBuilder()
+                        .setDirectory(directory)
+                        .setFrom(after)
+                        .setPrefix(prefix)
+                        .setLimit(limit)));
+        return await(ResponseCase.LISTED).getListed().getEntriesList();
     }
 
     /**

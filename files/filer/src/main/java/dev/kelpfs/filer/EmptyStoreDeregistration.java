@@ -6,6 +6,7 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.kelp.ForgetServerRequest;
 import dev.kelpfs.wire.kelp.MastersGrpc;
@@ -37,7 +38,7 @@ final class EmptyStoreDeregistration implements AutoCloseable {
 
     private final Namespace namespace;
     private final KelpClient masters;
-    private final int store;
+    private final ChangeLog log;
     private final Ticker ticker;
 
     /**
@@ -45,20 +46,20 @@ final class EmptyStoreDeregistration implements AutoCloseable {
      *
      * @param namespace the namespace of a store that no other process can open concurrently
      * @param masters a client that fails fast
-     * @param store the store's signature
+     * @param log the store's log
      */
-    EmptyStoreDeregistration(Namespace namespace, KelpClient masters, int store, Ticker ticker) {
+    EmptyStoreDeregistration(Namespace namespace, KelpClient masters, ChangeLog log, Ticker ticker) {
         this.namespace = namespace;
         this.masters = masters;
-        this.store = store;
+        this.log = log;
         this.ticker = ticker;
     }
 
     @Override
     public void close() throws IOException {
-        if (mayHaveData()) return;
+        if (log.isReplicated() || log.suspension().isPresent() || mayHaveData()) return;
         ForgetServerRequest request = ForgetServerRequest.newBuilder()
-                .setServer(Integer.toHexString(store))
+                .setServer(Integer.toHexString(log.signature()))
                 .setIsFiler(true)
                 .build();
         for (int attempt = 1; ; attempt++) {

@@ -19,7 +19,7 @@ import java.util.Optional;
  * @param store the directory of the embedded store, whose parent must exist; if empty, metadata is kept in memory and
  *     lost when the filer stops
  * @param database an external database to use instead of the embedded store
- * @param group the filer group; filers in a group subscribe to each other's changes
+ * @param group the filer group; filers in a group share one namespace
  * @param buckets the directory that holds the buckets
  * @param placement default placement for data when no rule or parameter applies
  * @param http HTTP settings, some of which are also reported to gRPC clients

@@ -11,23 +11,26 @@ import dev.kelpfs.client.ClusterReadiness;
 import dev.kelpfs.client.ClusterVolumeMap;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.UnresponsiveServers;
+import dev.kelpfs.consensus.raft.RaftLeaderService;
+import dev.kelpfs.consensus.raft.RaftTransportService;
+import dev.kelpfs.consensus.raft.ReplicatedLog;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.http.ChunkProxy;
 import dev.kelpfs.filer.http.FilerRoutes;
-import dev.kelpfs.filer.replication.Replication;
-import dev.kelpfs.filer.replication.StateStream;
+import dev.kelpfs.filer.replication.FilerGroup;
+import dev.kelpfs.filer.replication.OtherFilers;
+import dev.kelpfs.filer.rpc.DigestCalls;
 import dev.kelpfs.filer.rpc.EntriesService;
 import dev.kelpfs.filer.rpc.EntryStreams;
+import dev.kelpfs.filer.rpc.FilerGroupCalls;
 import dev.kelpfs.filer.rpc.FilerService;
-import dev.kelpfs.filer.rpc.ReplicationCalls;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.data.ClusterData;
 import dev.kelpfs.filesystem.data.DataDeletions;
 import dev.kelpfs.filesystem.data.FileIdLeases;
 import dev.kelpfs.filesystem.data.FileWriter;
-import dev.kelpfs.filesystem.data.KnownFilers;
 import dev.kelpfs.filesystem.data.LocalVolumes;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.data.PeerVolumes;
@@ -40,6 +43,7 @@ import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.lock.NamedLocks;
 import dev.kelpfs.namespace.rules.PathPlacement;
 import dev.kelpfs.namespace.store.EntryStore;
+import dev.kelpfs.namespace.store.RocksDbStore;
 import dev.kelpfs.namespace.store.external.StoreOwner;
 import dev.kelpfs.rpc.ResponseTrailers;
 import dev.kelpfs.serving.RequestMetrics;
@@ -52,6 +56,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
@@ -120,17 +125,21 @@ public final class FilerServer {
                         environment.random(),
                         environment.fatal())));
         ChangeLog log = ChangeLog.open(store, environment.clock(), environment.random());
-        // Wait one interval before the first run: other filers may have been down too and still need the old events.
         server.addComponent(new PeriodicTask(
                         "change log retention",
                         Thread.ofVirtual().name("kelp-filer-retention").factory(),
                         environment.ticker(),
                         RETENTION_INTERVAL,
-                        () -> log.dropOlderThan(store.eventRetention()))
+                        () -> {
+                            if (log.isLeader()) log.dropOlderThan(store.eventRetention());
+                        })
                 .start());
         PathRulesFile rules = new PathRulesFile();
         KelpClient members = server.addComponent(KelpClient.connect(
                 ClientOptions.of(config.masters()).withSingleAttempt().withTls(server.clientTls())));
+        Optional<FilerGroup> group = store instanceof RocksDbStore replicable
+                ? Optional.of(server.addComponent(openGroup(config, server, replicable, log, members)))
+                : Optional.empty();
         Optional<LocalVolumes> local = volumes.flatMap(LocalVolumes::of);
         FileIdLeases leases =
                 server.addComponent(new FileIdLeases(client, log, environment.ticker(), environment.random()));
@@ -155,14 +164,13 @@ public final class FilerServer {
                 new ClusterData(
                         members,
                         config.group(),
-                        log.signature(),
+                        log::signature,
                         config.placement().collection(),
                         chunks,
                         placement)));
         // Only for the embedded store: an external database may be shared with other filers.
         if (config.database().isEmpty())
-            server.addComponent(
-                    new EmptyStoreDeregistration(namespace, members, log.signature(), environment.ticker()));
+            server.addComponent(new EmptyStoreDeregistration(namespace, members, log, environment.ticker()));
         ChunkMemory memory = new ChunkMemory(CHUNK_MEMORY_BYTES);
         ChunkReader reader = new ChunkReader(chunks, memory, server.threads());
         server.addComponent(rules).follow(namespace, log, reader);
@@ -170,27 +178,16 @@ public final class FilerServer {
         ChunkManifests manifests = new ChunkManifests(chunks);
         FileWriter files =
                 new FileWriter(writer, namespace, placement, config.http().files(), environment.clock());
-        RemoteFiles remote = server.addComponent(RemoteFiles.follow(
+        RemoteFiles remote = server.addComponent(log.assumingCurrent(() -> RemoteFiles.follow(
                 namespace,
                 log,
                 new RemoteFiles.StoreContext(
                         files, reader, config.http().chunkBytes(), environment.clock(), server.threads()),
-                config.remoteEndpoints()));
+                config.remoteEndpoints())));
         ManifestWriter manifestWriter =
                 new ManifestWriter(namespace, writer, placement, config.http().encryptsData());
-        KnownFilers knownFilers = KnownFilers.open(
-                store, log, environment.ticker(), !config.group().isEmpty());
         server.addComponent(DataDeletions.start(
-                store,
-                namespace,
-                log,
-                knownFilers,
-                client,
-                local,
-                manifests,
-                reader.reads(),
-                config.buckets(),
-                environment.ticker()));
+                store, log, client, local, manifests, reader.reads(), config.buckets(), environment.ticker()));
         ChunkProxy proxy = server.addComponent(new ChunkProxy(
                 client,
                 server.access(),
@@ -230,7 +227,9 @@ public final class FilerServer {
                 log,
                 namespace,
                 manifestWriter,
-                new NamedLocks(store, log, environment.clock(), environment.random()),
+                new NamedLocks(log, environment.clock(), environment.random()),
+                group,
+                server.channels(),
                 client,
                 rules,
                 remote,
@@ -243,19 +242,16 @@ public final class FilerServer {
                 server.threads(),
                 isStopping::get);
         server.grpc(FilerService.of(service));
+        server.grpc(new DigestCalls(namespace, server.threads()));
         EntriesService entries = new EntriesService(service, files);
         EntryStreams streams = new EntryStreams(entries);
         server.grpc(() -> ServerInterceptors.intercept(entries, new ResponseTrailers()));
         server.grpc(streams);
-        Replication replication = new Replication(
-                new Replication.Parts(namespace, log, store, knownFilers, server.channels(), environment.ticker()),
-                members,
-                config.group());
-        server.grpc(new ReplicationCalls(
-                new StateStream.Source(namespace, log, store, knownFilers, environment.ticker()),
-                replication,
-                server.threads()));
-        replication.catchUp();
+        if (group.isEmpty()) {
+            Optional<String> conflict =
+                    new OtherFilers(members, server.channels(), config.group()).conflict(log.signature(), _ -> false);
+            if (conflict.isPresent()) throw new IOException(conflict.get());
+        }
         embedded.accept(new LocalFiles(
                 namespace,
                 log,
@@ -272,11 +268,44 @@ public final class FilerServer {
         // Signal open-ended streams to end before the port is closed; otherwise the port's shutdown would wait several
         // seconds for them.
         server.addComponent(() -> isStopping.set(true));
-        server.addComponent(ClusterVolumeMap.register(
+        if (group.isPresent()) {
+            // Hand over while the gRPC port, which carries the Raft messages, is still open.
+            server.onLeave(group.get()::handOver);
+            server.addComponent(group.get()::handOver);
+            group.get().start(self, namespace);
+        }
+        // Register only the store that this filer ends up with.
+        CompletableFuture<Void> placed = group.map(FilerGroup::placed).orElse(CompletableFuture.completedFuture(null));
+        CompletableFuture<ClusterVolumeMap> registration = placed.thenApply(_ -> ClusterVolumeMap.register(
                 ClientOptions.of(config.masters()),
                 new ClusterVolumeMap.Member("filer", config.group(), self.withBothPorts(), log.signature()),
                 server.channels()));
-        server.addComponent(replication).start(self);
+        server.addComponent(() -> {
+            placed.cancel(false);
+            if (!placed.isCancelled()) registration.join().close();
+        });
+    }
+
+    private static FilerGroup openGroup(
+            FilerConfig config, ServerBuilder server, RocksDbStore store, ChangeLog log, KelpClient masters)
+            throws IOException {
+        ServerEnvironment environment = server.environment();
+        ReplicatedLog.Environment raft = new ReplicatedLog.Environment(
+                environment.disk(),
+                environment.clock(),
+                environment.ticker(),
+                environment.random(),
+                server.channels(),
+                new RaftTransportService(),
+                new RaftLeaderService());
+        FilerGroup group = FilerGroup.open(new FilerGroup.Parts(
+                store, config.store().orElseThrow(), log, masters, config.group(), raft, environment.fatal()));
+        server.grpc(raft.transport());
+        server.grpc(raft.leaderCalls());
+        server.grpc(new FilerGroupCalls(group));
+        server.nonBlocking(RaftTransportService.NON_BLOCKING);
+        server.nonBlocking(RaftLeaderService.NON_BLOCKING);
+        return group;
     }
 
     private static GetFilerConfigurationResponse configurationResponse(FilerConfig config) {

@@ -11,6 +11,7 @@ import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -46,7 +47,7 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
     /** Loads the rules file now and after every change. If the initial read fails, it is retried in the background. */
     void follow(Namespace namespace, ChangeLog log, ChunkReader chunks) {
         log.watch(PathRules.FILE.parent(), () -> load(namespace, chunks));
-        thread = Thread.ofVirtual().name("kelp-filer-rules").start(() -> loadFirst(namespace, chunks));
+        thread = Thread.ofVirtual().name("kelp-filer-rules").start(() -> loadFirst(namespace, log, chunks));
         try {
             if (!firstAttempt.await(STARTUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 LOG.warn("{} is still loading; writes are rejected until it is loaded", PathRules.FILE);
@@ -57,14 +58,17 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
         isServing = true;
     }
 
-    private void loadFirst(Namespace namespace, ChunkReader chunks) {
+    private void loadFirst(Namespace namespace, ChangeLog log, ChunkReader chunks) {
         try {
-            while (!load(namespace, chunks)) {
+            // A replica may be behind, but the watcher runs again as it catches up.
+            while (!log.assumingCurrent(() -> load(namespace, chunks))) {
                 firstAttempt.countDown();
                 Thread.sleep(RETRY_INTERVAL);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         } finally {
             firstAttempt.countDown();
         }

@@ -142,6 +142,10 @@ public final class FilerCluster implements AutoCloseable {
         cluster.volumeServer().stop();
     }
 
+    public RpcChannels channels() {
+        return channels;
+    }
+
     public RpcRuntime rpc() {
         return runtime.rpc();
     }

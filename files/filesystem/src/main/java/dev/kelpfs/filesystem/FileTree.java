@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /**
  * A gateway's view of the files in a cluster. Thread-safe. Calls block for a bounded time, except while waiting on
@@ -24,6 +25,14 @@ import java.util.Optional;
 public interface FileTree extends EntryLookup {
     /** Returns the parent directory of all buckets. */
     EntryPath buckets();
+
+    /**
+     * Serves one request. The request sees every change that any filer acknowledged before it began, also in the
+     * settings that {@link #watch} keeps cached. Reads are linearizable without this, but cost less within it.
+     */
+    default <T> T current(Callable<T> request) throws Exception {
+        return request.call();
+    }
 
     /** A transaction over several entries. Confined to the thread that runs the {@link Step}. */
     interface Changes {

@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 /** Forwards all calls to another tree. Subclasses override the ones they need. */
@@ -26,6 +27,11 @@ public abstract class ForwardingFileTree implements FileTree {
     @Override
     public EntryPath buckets() {
         return files.buckets();
+    }
+
+    @Override
+    public <T> T current(Callable<T> request) throws Exception {
+        return files.current(request);
     }
 
     @Override

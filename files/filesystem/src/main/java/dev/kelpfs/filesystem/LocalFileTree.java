@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 /** A {@link FileTree} backed by a filer in the same process. */
@@ -39,6 +40,12 @@ public final class LocalFileTree implements FileTree {
     @Override
     public EntryPath buckets() {
         return files.buckets();
+    }
+
+    @Override
+    public <T> T current(Callable<T> request) throws Exception {
+        if (!files.log().isCurrent()) MemoryReads.requireBlockingAllowed();
+        return files.log().current(request::call);
     }
 
     @Override
@@ -214,7 +221,8 @@ public final class LocalFileTree implements FileTree {
     }
 
     @Override
-    public long latestChange() {
+    public long latestChange() throws IOException {
+        files.log().awaitCurrent();
         return files.log().latestNanos();
     }
 

@@ -38,6 +38,9 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
 
     private final FilerClient filer;
     private final EntryPath buckets;
+    /** The calling thread's transaction. Its listings go through it, because other filers do not see its locks. */
+    private final ScopedValue<Transaction> running = ScopedValue.newInstance();
+
     private final List<ServerAddress> masters;
     private final List<DirectoryWatch> watches = new CopyOnWriteArrayList<>();
 
@@ -116,7 +119,9 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
         }
         String after = range.from();
         for (int limit = INITIAL_PAGE_SIZE; ; limit = Math.min(MAX_PAGE_SIZE, limit * 8)) {
-            List<Entry> page = filer.list(directory.toString(), after, range.prefix(), limit);
+            List<Entry> page = running.isBound()
+                    ? running.get().list(directory.toString(), after, range.prefix(), limit)
+                    : filer.list(directory.toString(), after, range.prefix(), limit);
             for (Entry entry : page) {
                 if (!visitor.test(entry)) return;
             }
@@ -160,17 +165,18 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     @Override
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
         return filer.conditionally()
-                .transact(
-                        paths.stream().map(EntryPath::toString).toList(),
-                        transaction -> step.run(new RemoteChanges(transaction)));
+                .transact(paths.stream().map(EntryPath::toString).toList(), transaction -> run(step, transaction));
     }
 
     @Override
     public <T> T changeObjects(Collection<EntryPath> paths, Step<T> step) throws IOException {
         return filer.conditionally()
                 .transactObjects(
-                        paths.stream().map(EntryPath::toString).toList(),
-                        transaction -> step.run(new RemoteChanges(transaction)));
+                        paths.stream().map(EntryPath::toString).toList(), transaction -> run(step, transaction));
+    }
+
+    private <T> T run(Step<T> step, Transaction transaction) throws IOException {
+        return ScopedValue.where(running, transaction).call(() -> step.run(new RemoteChanges(transaction)));
     }
 
     @Override

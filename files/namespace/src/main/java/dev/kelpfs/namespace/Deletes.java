@@ -4,6 +4,7 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.namespace.NamespaceException.Reason;
+import dev.kelpfs.namespace.changelog.ConflictException;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.wire.filer.Entry;
@@ -40,9 +41,11 @@ final class Deletes {
         change.held.requireLink(current.get());
         guard.requireRemovable(path, current.get(), change);
         boolean isDirectory = EntryMode.isDirectory(current.get());
-        // Drop the bucket's whole collection, unless it may hold objects recently written through another filer.
+        // A replicated namespace deletes the objects one by one instead of dropping the bucket's collection: the
+        // masters
+        // could not tell a deposed leader's late request from a current one, and would drop a recreated bucket.
         boolean dropsCollection =
-                isDirectory && buckets.isBucket(path) && !change.isFollowed() && isOnlyOwner(path, current.get());
+                isDirectory && buckets.isBucket(path) && !change.isReplicated() && isOnlyOwner(path, current.get());
         if (isDirectory) {
             if (!options.recursive() && !change.entries.isEmpty(path))
                 throw new NamespaceException(Reason.NOT_EMPTY, path);
@@ -117,20 +120,37 @@ final class Deletes {
                 removeContent(path, entry);
             }
 
-            private void removeContent(EntryPath path, Entry entry) throws NamespaceException, IOException {
+            private void removeContent(EntryPath path, Entry listed) throws NamespaceException, IOException {
+                Optional<Entry> current = revalidated(change, path, listed);
+                if (current.isEmpty()) return;
+                Entry entry = current.get();
                 if (change.entries.isExpired(entry)) expire(change, path, entry);
                 else if (!entry.getHardLinkId().isEmpty()) removeLink(change, path, entry, deletesData, origin);
                 else remove(change, path, entry, deletesData, origin);
                 change.commitIfLarge();
             }
         });
+        if (change.isReplicated() && !change.entries.isEmpty(directory)) throw new ConflictException();
+    }
+
+    /**
+     * Reads a listed entry again if other filers may have changed it. Its listing may belong to a batch that is already
+     * committed, in which case the next commit would not validate it.
+     */
+    private static Optional<Entry> revalidated(LockedTransaction change, EntryPath path, Entry listed)
+            throws IOException {
+        if (!change.isReplicated()) return Optional.of(listed);
+        Optional<Entry> current = change.entries.stored(path);
+        if (current.filter(EntryMode::isDirectory).isPresent() && !change.entries.isEmpty(path))
+            throw new ConflictException();
+        return current;
     }
 
     private void remove(LockedTransaction change, EntryPath path, Entry entry, boolean deletesData, Origin origin) {
         change.steps().delete(path, entry, deletesData, origin);
-        boolean unneeded = HardLinks.removed(change.steps(), entry, change.entries.nowSeconds(), change.isFollowed());
+        boolean unneeded = HardLinks.removed(change.steps(), entry, change.entries.nowSeconds());
         if (unneeded && deletesData && !guard.rule(path).getDisableChunkDeletion()) {
-            change.steps().deleteData(path, entry.getChunksList(), List.of());
+            change.steps().deleteData(entry.getChunksList(), List.of());
         }
     }
 
@@ -152,8 +172,6 @@ final class Deletes {
             change.steps().deleteQuietly(path);
             return;
         }
-        // Keep the entry's version, so that this delete does not override a newer object at this path on another filer.
-        change.steps().keepVersion(path);
         change.steps().delete(path, entry, true, Origin.LOCAL);
     }
 }

@@ -47,13 +47,10 @@ final class HardLinks {
      *
      * @return whether data referenced only by the old entry can be deleted
      */
-    static boolean replaced(
-            StoreTransaction transaction, Optional<Entry> old, Entry entry, long nowSeconds, boolean isFollowed) {
+    static boolean replaced(StoreTransaction transaction, Optional<Entry> old, Entry entry, long nowSeconds) {
         ByteString id = entry.getHardLinkId();
         if (!id.isEmpty()) write(transaction, entry);
-        return old.isEmpty()
-                || old.get().getHardLinkId().equals(id)
-                || removed(transaction, old.get(), nowSeconds, isFollowed);
+        return old.isEmpty() || old.get().getHardLinkId().equals(id) || removed(transaction, old.get(), nowSeconds);
     }
 
     /** Stores a hard-linked entry as the state shared by all of its links. */
@@ -65,14 +62,12 @@ final class HardLinks {
      * Removes one hard link.
      *
      * @param entry the entry with the link's shared state
-     * @param isFollowed whether another filer may add a link that is not counted here, in which case the state and data
-     *     are kept
      * @return whether the data can be deleted, because this was the last link or the entry was not hard-linked
      */
-    static boolean removed(StoreTransaction transaction, Entry entry, long nowSeconds, boolean isFollowed) {
+    static boolean removed(StoreTransaction transaction, Entry entry, long nowSeconds) {
         ByteString id = entry.getHardLinkId();
         if (id.isEmpty()) return true;
-        int remaining = Math.max(entry.getHardLinkCounter() - 1, isFollowed ? 1 : 0);
+        int remaining = entry.getHardLinkCounter() - 1;
         if (remaining <= 0) {
             transaction.putValue(id, ByteString.EMPTY);
             return true;

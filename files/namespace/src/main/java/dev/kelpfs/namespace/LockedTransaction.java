@@ -25,22 +25,16 @@ final class LockedTransaction {
      * Starts a transaction.
      *
      * @param maxSteps the number of steps above which large changes are committed in batches
-     */
-    LockedTransaction(PathLocks.Held held, ChangeLog log, InstantSource clock, int maxSteps) {
-        this(held, log, clock, maxSteps, false);
-    }
-
-    /**
-     * Starts a transaction.
-     *
+     * @param attempt starts at 1 and counts conflicts with other filers
      * @param isFromGateway whether it comes from an S3 gateway, which authorizes bypassing GOVERNANCE mode locks itself
      */
-    LockedTransaction(PathLocks.Held held, ChangeLog log, InstantSource clock, int maxSteps, boolean isFromGateway) {
+    LockedTransaction(
+            PathLocks.Held held, ChangeLog log, InstantSource clock, int maxSteps, int attempt, boolean isFromGateway) {
         this.isFromGateway = isFromGateway;
         this.held = held;
         this.log = log;
         this.maxSteps = maxSteps;
-        this.transaction = log.begin();
+        this.transaction = log.begin(attempt);
         this.entries = new Entries(() -> transaction.entries(), clock);
     }
 
@@ -57,8 +51,8 @@ final class LockedTransaction {
     }
 
     /** Returns whether other filers replicate this namespace and may modify it concurrently. */
-    boolean isFollowed() {
-        return log.isShared();
+    boolean isReplicated() {
+        return log.isReplicated();
     }
 
     /** Commits the pending steps if they have reached the batch limit. Use only for changes that need not be atomic. */
@@ -74,7 +68,10 @@ final class LockedTransaction {
     Optional<SubscribeMetadataResponse> commit() throws IOException {
         StoreTransaction done = transaction;
         transaction = log.begin();
-        if (done.size() == 0) return Optional.empty();
+        if (done.size() == 0) {
+            done.requireUnchanged();
+            return Optional.empty();
+        }
         List<SubscribeMetadataResponse> events = log.commit(done);
         return events.isEmpty() ? Optional.empty() : Optional.of(events.getLast());
     }

@@ -6,7 +6,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.namespace.changelog.EntryVersion;
+import dev.kelpfs.namespace.changelog.ConflictException;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
@@ -16,13 +16,10 @@ import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.DirectoryMove;
 import java.io.IOException;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Supplier;
 
@@ -31,7 +28,7 @@ import java.util.function.Supplier;
  * a very large directory can be left incomplete. Thread-safe; calls block for a bounded time.
  *
  * <p>All methods throw {@link IOException} if the store fails, in which case the outcome of a change is unknown.
- * Invalid or disallowed requests fail with a {@link NamespaceException} and change nothing.
+ * Reads are linearizable, also if other filers replicate the namespace. Invalid or disallowed requests fail with a {@link NamespaceException} and change nothing.
  */
 public final class Namespace implements AutoCloseable {
     private static final int ROOT_MODE = EntryMode.DIRECTORY | 0755;
@@ -45,7 +42,7 @@ public final class Namespace implements AutoCloseable {
 
     private final EntryStore store;
     private final ChangeLog log;
-    private final InstantSource clock;
+    private final Transactions transactions;
     private final BucketPaths buckets;
     private final PathLocks locks = new PathLocks();
     private final Entries entries;
@@ -55,7 +52,6 @@ public final class Namespace implements AutoCloseable {
     private final Renames renames;
     private final MovedFiles moved;
     private final RenameEventPublisher renamePublisher;
-    private final ReplicatedStates replicated;
     private final Entry root;
 
     private Namespace(
@@ -68,9 +64,9 @@ public final class Namespace implements AutoCloseable {
             ExecutorService threads) {
         this.store = store;
         this.log = log;
-        this.clock = clock;
+        this.transactions = new Transactions(store, log, locks, clock);
         this.buckets = buckets;
-        this.entries = new Entries(() -> store, clock);
+        this.entries = new Entries(transactions::reader, clock);
         PathGuard guard = new PathGuard(rules, buckets);
         this.ttl = new DefaultTtl(guard, buckets);
         this.writes = new Writes(buckets, guard, ttl, data);
@@ -78,7 +74,6 @@ public final class Namespace implements AutoCloseable {
         this.renames = new Renames(buckets, guard, writes, deletes);
         this.renamePublisher = new RenameEventPublisher(store, entries, log, locks, threads);
         this.moved = new MovedFiles(this, rules, ttl, entries, data);
-        this.replicated = new ReplicatedStates(log, writes);
         long now = entries.nowSeconds();
         this.root = Entry.newBuilder()
                 .setIsDirectory(true)
@@ -156,6 +151,7 @@ public final class Namespace implements AutoCloseable {
     /** Looks up an entry. The root always exists. */
     public Optional<Entry> find(EntryPath path) throws IOException {
         if (path.isRoot()) return Optional.of(root);
+        log.awaitCurrent();
         Optional<Entry> stored = entries.stored(path);
         if (stored.isEmpty() || !entries.isExpired(stored.get())) return stored;
         expire(List.of(path));
@@ -167,15 +163,17 @@ public final class Namespace implements AutoCloseable {
      * call {@link #find} for a definitive result.
      */
     public Optional<Entry> findNow(EntryPath path) throws IOException {
-        return path.isRoot()
+        return path.isRoot() || !log.isCurrent()
                 ? Optional.empty()
                 : store.findNow(path).filter(entry -> entry.getHardLinkId().isEmpty() && !entries.isExpired(entry));
     }
 
     /** Like {@link #find}, but returns the latest version of a versioned object, as readers see it. */
     public Optional<Entry> findForReaders(EntryPath path) throws IOException {
-        Optional<Entry> found = find(path);
-        return hasVersions(path) ? new LatestVersion(this).of(path, found) : found;
+        return log.current(() -> {
+            Optional<Entry> found = find(path);
+            return hasVersions(path) ? new LatestVersion(this).of(path, found) : found;
+        });
     }
 
     /** Like {@link #findForReaders}, but non-blocking like {@link #findNow}. */
@@ -238,6 +236,7 @@ public final class Namespace implements AutoCloseable {
      * entries. Concurrently created or deleted entries may be missed; all others are visited exactly once.
      */
     public void list(EntryPath directory, NameRange range, EntryVisitor visitor) throws IOException {
+        log.awaitCurrent();
         expire(EntryPages.list(entries, directory, range, visitor));
     }
 
@@ -246,6 +245,7 @@ public final class Namespace implements AutoCloseable {
      * after its contents.
      */
     public void walk(EntryPath directory, TreeVisitor visitor) throws NamespaceException, IOException {
+        log.awaitCurrent();
         TreeWalk.below(directory, entries, new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry entry) throws NamespaceException, IOException {
@@ -285,8 +285,7 @@ public final class Namespace implements AutoCloseable {
     private Written write(EntryPath path, EntryEdit edit, WriteOptions options, boolean alwaysNotify)
             throws NamespaceException, IOException {
         if (path.isRoot()) return new Written(root, Optional.empty());
-        return locks.run(List.of(PathLocks.key(path)), held -> {
-            LockedTransaction change = new LockedTransaction(held, log, clock, DEFAULT_STEPS);
+        return transactions.run(List.of(path), DEFAULT_STEPS, false, change -> {
             Entry entry = writes.write(change, path, edit, options, alwaysNotify);
             return new Written(entry, change.commit());
         });
@@ -294,11 +293,13 @@ public final class Namespace implements AutoCloseable {
 
     /** Returns the TTL for chunks that are uploaded before their entry, when the client does not specify a TTL. */
     public Ttl dataTtl(EntryPath path) throws IOException {
+        log.awaitCurrent();
         return ttl.ofData(path, entries);
     }
 
     /** Returns the default TTL for a whole-file write, which applies to both the data and the entry. */
     public Ttl defaultTtl(EntryPath path) throws IOException {
+        log.awaitCurrent();
         return ttl.ofWholeFile(path, entries);
     }
 
@@ -311,8 +312,8 @@ public final class Namespace implements AutoCloseable {
     public void requireDeletable(String bucket) throws NamespaceException, IOException {
         deletes.requireOnlyOwner(bucket);
         EntryPath path = buckets.directory().child(bucket);
-        locks.run(List.of(PathLocks.key(path)), held -> {
-            deletes.requireDeletable(new LockedTransaction(held, log, clock, DEFAULT_STEPS), path);
+        transactions.run(List.of(path), DEFAULT_STEPS, false, change -> {
+            deletes.requireDeletable(change, path);
             return true;
         });
     }
@@ -325,8 +326,7 @@ public final class Namespace implements AutoCloseable {
     public Optional<SubscribeMetadataResponse> delete(EntryPath path, DeleteOptions options)
             throws NamespaceException, IOException {
         if (path.isRoot()) return Optional.empty();
-        return locks.run(List.of(PathLocks.key(path)), held -> {
-            LockedTransaction change = new LockedTransaction(held, log, clock, DEFAULT_STEPS);
+        return transactions.run(List.of(path), DEFAULT_STEPS, false, change -> {
             deletes.delete(change, path, options);
             return change.commit();
         });
@@ -365,16 +365,15 @@ public final class Namespace implements AutoCloseable {
 
     private Optional<SubscribeMetadataResponse> move(EntryPath from, EntryPath to, RenameOptions options)
             throws NamespaceException, IOException {
-        return locks.run(List.of(PathLocks.key(from), PathLocks.key(to)), held -> {
-            LockedTransaction change = new LockedTransaction(held, log, clock, MAX_STEPS_IN_CHANGE);
+        return transactions.run(List.of(from, to), MAX_STEPS_IN_CHANGE, false, change -> {
             Optional<DirectoryMove> contents = renames.rename(change, from, to, options);
             try {
                 Optional<SubscribeMetadataResponse> event = change.commit();
                 if (contents.isPresent())
-                    renamePublisher.start(event.orElseThrow().getTsNs(), contents.get(), held.handOver());
+                    renamePublisher.start(event.orElseThrow().getTsNs(), contents.get(), change.held.handOver());
                 return event;
             } catch (IOException e) {
-                if (contents.isPresent()) renamePublisher.startIfCommitted(contents.get(), held);
+                if (contents.isPresent()) renamePublisher.startIfCommitted(contents.get(), change.held);
                 throw e;
             }
         });
@@ -407,8 +406,7 @@ public final class Namespace implements AutoCloseable {
     private <T> T change(Collection<EntryPath> paths, boolean isFromGateway, Transactional<T> body)
             throws NamespaceException, IOException {
         Changes[] last = new Changes[1];
-        T outcome = locks.run(paths.stream().map(PathLocks::key).toList(), held -> {
-            LockedTransaction change = new LockedTransaction(held, log, clock, MAX_STEPS_IN_CHANGE, isFromGateway);
+        T outcome = transactions.run(paths, MAX_STEPS_IN_CHANGE, isFromGateway, change -> {
             Changes changes = new Changes(change, writes, deletes, moved);
             last[0] = changes;
             boolean isDecided = false;
@@ -417,6 +415,9 @@ public final class Namespace implements AutoCloseable {
                 isDecided = true;
                 change.commit();
                 return result;
+            } catch (ConflictException e) {
+                isDecided = false;
+                throw e;
             } finally {
                 if (!isDecided) changes.abort();
             }
@@ -425,55 +426,28 @@ public final class Namespace implements AutoCloseable {
         return outcome;
     }
 
-    /** Applies a path's state from another filer if it is newer than the local one. */
-    public PathState.Outcome apply(PathState state) throws NamespaceException, IOException {
-        return locks.run(List.of(PathLocks.key(state.path())), held -> {
-            LockedTransaction change = new LockedTransaction(held, log, clock, MAX_STEPS_IN_CHANGE);
-            PathState.Outcome outcome = replicated.apply(change, state);
-            change.commit();
-            return outcome;
-        });
-    }
-
-    /**
-     * Republishes a directory that a peer deleted while entries were being added to it here, so that the other filers
-     * recreate it.
-     *
-     * @param deletion the version of the delete to supersede
-     */
-    public void restore(EntryPath directory, EntryVersion deletion) throws NamespaceException, IOException {
-        locks.run(List.of(PathLocks.key(directory)), held -> {
-            LockedTransaction change = new LockedTransaction(held, log, clock, MAX_STEPS_IN_CHANGE);
-            change.steps().supersede(deletion);
-            Optional<Entry> current = change.entries.find(directory);
-            current.ifPresent(entry -> change.steps().replace(directory, entry, entry, Origin.LOCAL));
-            return change.commit();
-        });
-    }
-
     /**
      * Removes expired entries on a best-effort basis, skipping them if their paths are locked. Reads ignore expired
      * entries regardless.
      */
     private void expire(List<EntryPath> paths) throws IOException {
         if (paths.isEmpty()) return;
-        Set<String> keys = new TreeSet<>();
-        paths.forEach(path -> keys.add(PathLocks.key(path)));
-        try {
-            Optional<PathLocks.Held> free = locks.acquire(keys, Duration.ZERO);
-            if (free.isEmpty()) return;
-            try (PathLocks.Held held = free.get()) {
-                LockedTransaction change = new LockedTransaction(held, log, clock, DEFAULT_STEPS);
-                for (EntryPath path : paths) {
-                    Optional<Entry> stored = change.entries.stored(path);
-                    if (stored.isPresent() && change.entries.isExpired(stored.get()))
-                        Deletes.expire(change, path, stored.get());
-                }
-                change.commit();
+        transactions.tryRun(paths, DEFAULT_STEPS, change -> {
+            for (EntryPath path : paths) {
+                Optional<Entry> stored = change.entries.stored(path);
+                if (stored.isPresent() && change.entries.isExpired(stored.get()))
+                    Deletes.expire(change, path, stored.get());
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+            change.commit();
+        });
+    }
+
+    /**
+     * Takes over the directory renames whose events another filer has stopped publishing. The leader of a replicated
+     * namespace calls this periodically, from one thread.
+     */
+    public void resumeStalledRenames() throws IOException {
+        renamePublisher.resumeStalled();
     }
 
     /** Stops background work, which resumes after the next {@link #open}. The namespace must not be used afterwards. */

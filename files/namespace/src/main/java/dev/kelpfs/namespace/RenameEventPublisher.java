@@ -2,6 +2,7 @@ package dev.kelpfs.namespace;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.ConflictException;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.namespace.store.EntryStore;
@@ -12,7 +13,10 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.DirectoryMove;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +40,10 @@ final class RenameEventPublisher implements AutoCloseable {
     private final ChangeLog log;
     private final PathLocks locks;
     private final ExecutorService threads;
+    /** The journal records that this filer is working on. */
+    private final Set<Long> publishing = ConcurrentHashMap.newKeySet();
+
+    private volatile List<JournalRecord> lastSeen = List.of();
 
     /**
      * Creates a publisher.
@@ -57,6 +65,7 @@ final class RenameEventPublisher implements AutoCloseable {
 
     /** Resumes unfinished work after a filer restart. Must be called before any change. */
     void resume() throws NamespaceException, IOException {
+        if (log.isReplicated()) return;
         for (JournalRecord each : log.moves().recorded()) {
             DirectoryMove move = DirectoryMove.parseFrom(each.bytes());
             locks.run(List.of(move.getFrom(), move.getTo()), held -> {
@@ -67,11 +76,35 @@ final class RenameEventPublisher implements AutoCloseable {
     }
 
     /**
+     * Resumes the renames that have not advanced since the previous call. No locks are needed, because every replica
+     * rejects changes to their paths.
+     */
+    void resumeStalled() throws IOException {
+        List<JournalRecord> recorded = log.moves().recorded();
+        for (JournalRecord each : recorded) {
+            if (!lastSeen.contains(each) || !publishing.add(each.number())) continue;
+            DirectoryMove move = DirectoryMove.parseFrom(each.bytes());
+            threads.execute(() -> {
+                try {
+                    publish(each.number(), move);
+                } catch (InterruptedException e) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+        }
+        lastSeen = recorded;
+    }
+
+    /**
      * Starts publishing the events for a rename.
      *
      * @param held the locks on the old and new paths; released on completion
      */
     void start(long number, DirectoryMove move, PathLocks.Held held) {
+        if (!publishing.add(number)) {
+            held.close();
+            return;
+        }
         threads.execute(() -> {
             try (held) {
                 publish(number, move);
@@ -86,7 +119,7 @@ final class RenameEventPublisher implements AutoCloseable {
      * to have applied the rename.
      */
     void startIfCommitted(DirectoryMove move, PathLocks.Held held) {
-        if (!log.moves().isOpen(move)) return;
+        if (log.isReplicated() || !log.moves().isOpen(move)) return;
         PathLocks.Held kept = held.handOver();
         threads.execute(() -> {
             try (kept) {
@@ -104,10 +137,18 @@ final class RenameEventPublisher implements AutoCloseable {
 
     private void publish(long number, DirectoryMove move) throws InterruptedException {
         Progress progress = new Progress(number, move);
-        retry(move, () -> {
-            progress.run();
-            return number;
-        });
+        try {
+            retry(move, () -> {
+                try {
+                    progress.run();
+                } catch (ConflictException e) {
+                    LOG.debug("another filer has taken over the events for {}", move.getTo());
+                }
+                return number;
+            });
+        } finally {
+            publishing.remove(number);
+        }
     }
 
     private interface Step<T> {
@@ -168,6 +209,13 @@ final class RenameEventPublisher implements AutoCloseable {
             else TreeWalk.resume(to, EntryPath.parse(move.getAnnounced()), entries, this);
             store.settle(to);
             transaction.announced(number);
+            commit();
+        }
+
+        private void commit() throws IOException {
+            if (transaction.isValidated()
+                    && !transaction.record(Journal.MOVES, number).equals(Optional.of(move.toByteString())))
+                throw new ConflictException();
             log.commit(transaction);
         }
 
@@ -178,7 +226,7 @@ final class RenameEventPublisher implements AutoCloseable {
             DirectoryMove checkpoint =
                     move.toBuilder().setAnnounced(path.toString()).build();
             transaction.addToJournal(new StoreChange.Append(Journal.MOVES, number, checkpoint.toByteString()));
-            log.commit(transaction);
+            commit();
             move = checkpoint;
             transaction = log.begin();
             events = 0;

@@ -76,12 +76,11 @@ final class Writes {
         if (current.isPresent()) change.steps().replace(path, current.get(), stored, options.origin());
         else change.steps().create(path, stored, options.origin());
         List<FileChunk> candidates = new ArrayList<>(all == visible ? List.of() : all.getChunksList());
-        boolean isUnneeded =
-                HardLinks.replaced(change.steps(), current, stored, change.entries.nowSeconds(), change.isFollowed());
+        boolean isUnneeded = HardLinks.replaced(change.steps(), current, stored, change.entries.nowSeconds());
         if (isUnneeded) current.ifPresent(old -> candidates.addAll(old.getChunksList()));
         List<FileChunk> dropped = EntryRules.dropped(candidates, stored);
         boolean keepsData = rule.getDisableChunkDeletion() && !options.isSameContent();
-        if (!keepsData) change.steps().deleteData(path, dropped, EntryRules.keptBeside(dropped, stored));
+        if (!keepsData) change.steps().deleteData(dropped, EntryRules.keptBeside(dropped, stored));
         return stored;
     }
 
@@ -165,8 +164,7 @@ final class Writes {
 
     private enum ParentKind {
         ORDINARY,
-        IMPLIED,
-        REPLICATED
+        IMPLIED
     }
 
     /**
@@ -176,15 +174,6 @@ final class Writes {
     void createParents(LockedTransaction change, EntryPath path, Entry child, Origin origin)
             throws NamespaceException, IOException {
         createParents(change, path, child, origin, ParentKind.ORDINARY);
-    }
-
-    /**
-     * Creates the parents of an entry replicated from another filer. Bucket names are not validated, and a directory
-     * replaces a file of the same name.
-     */
-    void createReplicatedParents(LockedTransaction change, EntryPath path, Entry child, Origin origin)
-            throws NamespaceException, IOException {
-        createParents(change, path, child, origin, ParentKind.REPLICATED);
     }
 
     private void createParents(LockedTransaction change, EntryPath path, Entry child, Origin origin, ParentKind kind)
@@ -199,14 +188,14 @@ final class Writes {
         change.held.require(missing.element());
         for (EntryPath parent : missing) {
             Optional<Entry> file = change.entries.find(parent);
-            if (kind != ParentKind.REPLICATED) buckets.requireValidName(parent);
+            buckets.requireValidName(parent);
             // A file with a TTL cannot become a directory: its data would expire but the directory would not.
             boolean hasTtl = file.isPresent() && Expiry.secondsLeft(file.get(), change.entries.nowSeconds()) > 0;
-            if (hasTtl && kind != ParentKind.REPLICATED) {
+            if (hasTtl) {
                 throw new NamespaceException(
                         Reason.INVALID, parent + " is a file with a TTL; nothing can be stored below it");
             }
-            if (file.isPresent() && !hasTtl) {
+            if (file.isPresent()) {
                 Entry directory = ImpliedDirectory.unmark(EntryRules.asDirectory(file.get()));
                 change.steps().createParent(parent, newDirectory(change, parent, directory, child), origin);
             } else {

@@ -10,7 +10,6 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.namespace.changelog.EntryVersion;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.Journal;
@@ -32,7 +31,6 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -81,18 +79,6 @@ class NamespaceTest {
 
         namespace.create(path("/short"), file("short", 0600, expiring(NOW)), WriteOptions.DEFAULT);
         assertThatThrownBy(() -> create("/short/g", 0600)).hasMessageContaining("/short is a file with a TTL");
-        EntryVersion remoteVersion = new EntryVersion(NOW * 1_000_000_000 + 1, 7);
-        namespace.apply(new PathState(
-                path("/short/g"),
-                Optional.of(file("g", 0600, FuseAttributes.newBuilder())),
-                remoteVersion,
-                Origin.LOCAL,
-                List.of(),
-                ByteString.EMPTY,
-                ByteString.EMPTY));
-        assertThat(namespace.find(path("/short/g")))
-                .as("rejecting it would block replication from the other filer")
-                .isPresent();
     }
 
     /**
@@ -147,26 +133,6 @@ class NamespaceTest {
                 .isOne();
     }
 
-    /**
-     * Otherwise an object written concurrently through another filer would lose its data when the collection is
-     * dropped.
-     */
-    @Test
-    void deletesSharedBucketFileByFile() throws Exception {
-        log.markShared();
-        FileChunk chunk =
-                FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
-        namespace.create(
-                path("/buckets/one/f"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
-        namespace.delete(path("/buckets/one"), DeleteOptions.DEFAULT.recursively());
-        List<DataDeletion> deletions = new ArrayList<>();
-        store.read(Journal.DELETIONS, 0, record -> deletions.add(parse(record)));
-        assertThat(deletions).singleElement().satisfies(deletion -> {
-            assertThat(deletion.getCollection()).isEmpty();
-            assertThat(deletion.getChunksCount()).isOne();
-        });
-    }
-
     private static DataDeletion parse(JournalRecord record) {
         try {
             return DataDeletion.parseFrom(record.bytes());
@@ -175,10 +141,8 @@ class NamespaceTest {
         }
     }
 
-    /** With a newer version, the expiry would remove an object that another filer has since stored at that path. */
     @Test
-    void expiredObjectKeepsVersion() throws Exception {
-        log.recordVersions();
+    void expiredObjectEmitsDeleteEvent() throws Exception {
         EntryPath object = path("/buckets/one/f");
         Entry expired = Entry.newBuilder()
                 .putExtended("Seaweed-X-Amz-Meta-a", ByteString.copyFromUtf8("b"))
@@ -188,10 +152,8 @@ class NamespaceTest {
                         .setMtime(NOW - 9))
                 .build();
         namespace.create(object, expired, WriteOptions.DEFAULT);
-        EntryVersion version = log.version(object);
         assertThat(namespace.find(object)).isEmpty();
         assertThat(events()).last().isEqualTo("-/buckets/one/f");
-        assertThat(log.version(object)).isEqualTo(version);
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.namespace.changelog.EntryVersion;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.MemoryStore;
@@ -48,7 +47,6 @@ class RenameEventPublisherTest {
     @BeforeEach
     void open() throws Exception {
         log = ChangeLog.open(store, InstantSource.system(), new Random(1));
-        log.recordVersions();
         namespace = Namespace.open(
                 store,
                 log,
@@ -62,25 +60,6 @@ class RenameEventPublisherTest {
     @AfterEach
     void close() {
         namespace.close();
-    }
-
-    /**
-     * With the old version, another filer would consider the file deleted, and this one would consider it present if it
-     * lost the rename.
-     */
-    @Test
-    void contentsInheritRenameVersionUntilPublished() throws Exception {
-        EntryVersion before = log.version(OLD_FILE);
-        namespace.rename(OLD, NEW, Origin.LOCAL);
-        EntryVersion renamed = log.version(NEW);
-        assertThat(renamed).isGreaterThan(before);
-        assertThat(log.version(OLD_FILE)).isEqualTo(renamed);
-        assertThat(log.version(NEW_FILE)).isEqualTo(renamed);
-        assertThat(log.settledMovesNanos()).isEqualTo(Long.MAX_VALUE);
-        background.runAll();
-        assertThat(log.version(OLD_FILE)).isGreaterThan(renamed);
-        assertThat(log.version(NEW_FILE)).isEqualTo(log.version(OLD_FILE));
-        assertThat(log.settledMovesNanos()).isLessThan(Long.MAX_VALUE);
     }
 
     @Test
@@ -97,14 +76,12 @@ class RenameEventPublisherTest {
         assertThat(changed()).endsWith(">file");
     }
 
-    private void renameWithLostResponse(boolean isApplied) {
+    private void renameWithLostResponse(boolean isApplied) throws IOException {
         store.isSilent = true;
         store.appliesWrite = isApplied;
         assertThatThrownBy(() -> namespace.rename(OLD, NEW, Origin.LOCAL)).hasMessageContaining("no response");
-        assertThatThrownBy(() -> log.version(OLD_FILE))
-                .hasMessageContaining("has not confirmed the outcome of a directory rename");
         background.runAll();
-        assertThat(log.moves().isAny()).isFalse();
+        assertThat(log.moves().recorded()).isEmpty();
     }
 
     private List<String> changed() throws IOException {

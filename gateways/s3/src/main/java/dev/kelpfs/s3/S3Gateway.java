@@ -2,6 +2,7 @@ package dev.kelpfs.s3;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.RequestIds;
@@ -74,6 +75,7 @@ final class S3Gateway implements BlockingHandler {
             RequestIds ids,
             Monitor monitor,
             BucketAutoCreator autoCreator,
+            FileTree files,
             ObjectTree objects,
             Optional<IamCalls> iam) {}
 
@@ -117,7 +119,8 @@ final class S3Gateway implements BlockingHandler {
             return services.monitor
                     .observe(
                             exchange,
-                            () -> BucketCacheTree.during(() -> handle(request, exchange, early)),
+                            () -> services.files.current(
+                                    () -> BucketCacheTree.during(() -> handle(request, exchange, early))),
                             S3Errors::outcome)
                     .header(REQUEST_ID, exchange.id());
         } catch (S3Exception e) {

@@ -12,6 +12,8 @@ import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.s3.limit.RequestLimits;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.protocol.BucketHosts;
@@ -23,6 +25,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves small object reads and STS calls directly on the event loop when all required data is in memory, and offloads
@@ -59,8 +62,10 @@ record SmallRequests(
         Request request = exchange.request();
         proxies.clean(request);
         if (memory.isPresent() && isPlainRead(request)) {
-            Optional<MemoryReads> reads = memory.get().reads(request);
-            if (reads.isPresent() && respond(exchange, reads.get(), memory.get().volumes())) return;
+            ChangeLog log = memory.get().files().log();
+            if (log.isCurrent()) read(exchange, gateway);
+            else log.whenCurrent().whenComplete((_, failure) -> exchange.later(() -> resume(exchange, log, failure)));
+            return;
         }
         long bytes = request.contentLength();
         // Do not buffer requests with an Expect header: any rejection must be sent before the client uploads the body.
@@ -70,6 +75,25 @@ record SmallRequests(
                 && !exchange.shouldStreamRequest();
         if (isCollected) exchange.collect(MAX_BUFFERED_BYTES, _ -> handleCollected(exchange));
         else exchange.offload(gateway);
+    }
+
+    /** Continues a read after a replica has caught up, or has failed to. */
+    private void resume(Exchange exchange, ChangeLog log, @Nullable Throwable failure) {
+        try {
+            if (failure != null) throw new MetadataUnavailableException("this filer has no quorum or is catching up");
+            log.assumingCurrent(() -> {
+                read(exchange, request -> log.assumingCurrent(() -> gateway.handle(request)));
+                return true;
+            });
+        } catch (Exception e) {
+            exchange.fail(e);
+        }
+    }
+
+    private void read(Exchange exchange, BlockingHandler fallback) throws Exception {
+        InProcessStorage storage = memory.orElseThrow();
+        Optional<MemoryReads> reads = storage.reads(exchange.request());
+        if (reads.isEmpty() || !respond(exchange, reads.get(), storage.volumes())) exchange.offload(fallback);
     }
 
     private void handleCollected(Exchange exchange) {

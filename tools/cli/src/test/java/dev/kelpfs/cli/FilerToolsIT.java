@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests copying files and directories to a filer with {@code weed filer.copy} and reading them back with
- * {@code weed filer.cat}.
+ * {@code weed filer.cat}, and copying its metadata.
  */
 @ExtendWith(TestDirectories.class)
 class FilerToolsIT {
@@ -102,5 +102,41 @@ class FilerToolsIT {
             assertThat(run("filer.cat", filer + "/backup/none")).isEqualTo(ExitCode.FAILED);
             assertThat(run("filer.copy", source.toString(), filer + "/backup")).isEqualTo(ExitCode.USAGE);
         }
+    }
+
+    /** In these tests, a command that runs until stopped is told to stop as soon as it follows changes. */
+    @Test
+    void migrationSucceedsOnlyAfterFinalVerification(TestDirectory directory) throws Exception {
+        Path target = Files.createDirectory(directory.resolve("new"));
+        Files.createDirectory(target.resolve("filer"));
+        Path configuration = Files.createFile(target.resolve("filer.toml"));
+        try (InProcessCluster cluster = new InProcessCluster(directory)) {
+            String filer = "-filer=" + cluster.startFiler().address().withBothPorts();
+            cluster.shell("fs.mkdir /first");
+            assertThat(copyTo(target, "filer.meta.backup", filer, "-config=" + configuration))
+                    .as(world::err)
+                    .isEqualTo(ExitCode.OK);
+            assertThat(copyTo(target, "filer.migrate", filer, "-to=" + target))
+                    .as(world::err)
+                    .isEqualTo(ExitCode.DIFFERENT);
+            assertThat(world.out()).contains("the migration is not finished");
+            cluster.shell("fs.mkdir /last");
+            assertThat(copyTo(target, "filer.migrate", filer, "-to=" + target, "-final"))
+                    .as(world::err)
+                    .isEqualTo(ExitCode.OK);
+            assertThat(world.out()).contains("copied 1 entries", "all 3 directories match");
+        }
+    }
+
+    private ExitCode copyTo(Path target, String... arguments) throws Exception {
+        world = new FakeWorld();
+        world.textFiles.put(target.resolve("filer.toml").toString(), "");
+        world.environment.put("DEFAULTSTOREDIR", target.toString());
+        Path path = target.getRoot();
+        for (Path name : target) {
+            path = path.resolve(name);
+            world.disk.createPrivateDirectory(path);
+        }
+        return world.run(arguments);
     }
 }

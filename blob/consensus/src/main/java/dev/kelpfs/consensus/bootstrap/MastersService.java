@@ -8,6 +8,7 @@ import dev.kelpfs.wire.kelp.ChangeRepairsResponse;
 import dev.kelpfs.wire.kelp.ClusterHealth;
 import dev.kelpfs.wire.kelp.FailedWrite;
 import dev.kelpfs.wire.kelp.FailedWriteNoted;
+import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.ForgetServerRequest;
 import dev.kelpfs.wire.kelp.ForgetServerResponse;
 import dev.kelpfs.wire.kelp.HealthRequest;
@@ -52,6 +53,9 @@ public final class MastersService extends MastersImplBase {
          * @return a user-facing description of the settings now in effect
          */
         String changeRepairs(ChangeRepairsRequest request) throws IOException, InterruptedException;
+
+        /** Stores a filer group's record if it has the next version, and returns the current record. */
+        FilerGroupRecord updateFilerGroup(FilerGroupRecord record) throws IOException, InterruptedException;
     }
 
     /**
@@ -96,6 +100,11 @@ public final class MastersService extends MastersImplBase {
                 () -> ChangeRepairsResponse.newBuilder()
                         .setResult(administration.changeRepairs(request))
                         .build());
+    }
+
+    @Override
+    public void updateFilerGroup(FilerGroupRecord request, StreamObserver<FilerGroupRecord> responseObserver) {
+        complete(responseObserver, () -> administration.updateFilerGroup(request));
     }
 
     @FunctionalInterface

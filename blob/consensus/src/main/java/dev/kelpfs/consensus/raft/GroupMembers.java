@@ -26,14 +26,14 @@ public record GroupMembers(List<MemberId> voters, List<MemberId> learners) {
     }
 
     /**
-     * Returns the members after one has joined. It takes the place of any member at its address, whose state was lost.
+     * Returns the members after one has joined. It takes the place of any member at its address, whose state was lost,
+     * and of its own former address.
      * A second member does not vote until a third joins, because two voters stop when either of them fails.
-     *
-     * @param former the id that the member had before its address changed, or its current id
      */
-    public GroupMembers with(MemberId joiner, MemberId former) {
+    public GroupMembers with(MemberId joiner) {
         if (all().contains(joiner)) return this;
-        Predicate<MemberId> isKept = member -> !member.address().equals(joiner.address()) && !member.equals(former);
+        Predicate<MemberId> isKept = member -> !member.address().equals(joiner.address())
+                && !member.incarnation().equals(joiner.incarnation());
         List<MemberId> newVoters =
                 new ArrayList<>(voters.stream().filter(isKept).toList());
         List<MemberId> newLearners =

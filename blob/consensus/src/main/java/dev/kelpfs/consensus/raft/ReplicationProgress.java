@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
@@ -22,7 +23,7 @@ final class ReplicationProgress {
     private ReplicationProgress() {}
 
     /**
-     * Returns the progress of all voting members, in configuration order.
+     * Returns the progress of all voters, then of all learners, in configuration order.
      *
      * @param lease supplies the last response times, because the Raft library's own values are skewed by election
      *     delays
@@ -33,7 +34,9 @@ final class ReplicationProgress {
         DivisionInfo info = division.getInfo();
         Map<RaftPeerId, Follower> followers = info.isLeader() ? followers(division, info) : Map.of();
         List<MemberProgress> members = new ArrayList<>();
-        for (RaftPeer peer : division.getRaftConf().getCurrentPeers()) {
+        List<RaftPeer> peers = new ArrayList<>(division.getRaftConf().getCurrentPeers());
+        peers.addAll(division.getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER));
+        for (RaftPeer peer : peers) {
             RaftPeerId id = peer.getId();
             Optional<Follower> follower = Optional.ofNullable(followers.get(id));
             boolean leads = info.isLeader() ? id.equals(self) : id.equals(info.getLeaderId());

@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.state;
 
+import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.RegisteredFiler;
 import java.util.Collection;
 import java.util.Collections;
@@ -14,7 +15,29 @@ import java.util.TreeMap;
 public final class FilerRegistry {
     private final NavigableMap<String, RegisteredFiler> filers = new TreeMap<>();
 
+    private final NavigableMap<String, FilerGroupRecord> groups = new TreeMap<>();
+
     FilerRegistry() {}
+
+    /** Returns the record of a filer group, which has version 0 if no store has claimed the group. */
+    public FilerGroupRecord group(String name) {
+        return groups.getOrDefault(
+                name, FilerGroupRecord.newBuilder().setGroup(name).build());
+    }
+
+    /** Returns the records of all filer groups. */
+    public Collection<FilerGroupRecord> groups() {
+        return Collections.unmodifiableCollection(groups.values());
+    }
+
+    void restore(FilerGroupRecord record) {
+        groups.put(record.getGroup(), record);
+    }
+
+    /** Replaces a group's record, unless another update was based on the same version and came first. */
+    void update(FilerGroupRecord record) {
+        if (record.getVersion() == group(record.getGroup()).getVersion() + 1) restore(record);
+    }
 
     /**
      * Returns one entry per metadata store, plus one entry for each filer group whose filers do not report a store
@@ -26,8 +49,12 @@ public final class FilerRegistry {
 
     /** Replaces or removes the entry for a metadata store. */
     void put(RegisteredFiler filer) {
-        if (filer.getForgotten()) filers.remove(key(filer));
-        else filers.put(key(filer), filer);
+        if (filer.getForgotten()) {
+            filers.remove(key(filer));
+            groups.values().removeIf(group -> group.getStore() == filer.getStore());
+        } else {
+            filers.put(key(filer), filer);
+        }
     }
 
     /** Returns the key that identifies a filer's metadata store. */

@@ -72,6 +72,7 @@ public final class MasterState {
         snapshot.getShardsList().forEach(state.registry::put);
         snapshot.getMissingList().forEach(state.registry::put);
         snapshot.getFilersList().forEach(state.filers::put);
+        snapshot.getFilerGroupsList().forEach(state.filers::restore);
         state.removedMasters.addAll(snapshot.getMastersTakenOutList());
         state.repairs = snapshot.getRepairs();
         return state;
@@ -115,7 +116,8 @@ public final class MasterState {
                 .addAllShards(registry.shards())
                 .addAllMissing(registry.missing())
                 .addAllMastersTakenOut(removedMasters)
-                .addAllFilers(filers.all());
+                .addAllFilers(filers.all())
+                .addAllFilerGroups(filers.groups());
         if (!repairs.equals(RepairInstructions.getDefaultInstance())) snapshot.setRepairs(repairs);
         return snapshot.build();
     }
@@ -198,6 +200,7 @@ public final class MasterState {
         change.getReplicasList().forEach(registry::put);
         change.getShardsList().forEach(registry::put);
         change.getFilersList().forEach(filers::put);
+        change.getFilerGroupsList().forEach(filers::update);
         return new ApplyResult.RegistryChanged();
     }
 

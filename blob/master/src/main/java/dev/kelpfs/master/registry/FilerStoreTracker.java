@@ -8,6 +8,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.master.watch.ClusterMembers;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.kelp.ChangeRegistry;
+import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.KnownNames;
 import dev.kelpfs.wire.kelp.RegisteredFiler;
 import io.grpc.Status;
@@ -159,14 +160,38 @@ public final class FilerStoreTracker {
                     .build()));
         }
         try {
-            removal.get();
-        } catch (ExecutionException e) {
-            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-            throw new IOException("failed to commit the change: " + cause.getMessage(), e);
+            await(removal);
         } finally {
             synchronized (this) {
                 keys.forEach(removed::remove);
             }
+        }
+    }
+
+    /**
+     * Stores a filer group's record if it has the next version.
+     *
+     * @return the group's current record
+     */
+    public FilerGroupRecord updateGroup(FilerGroupRecord record) throws IOException, InterruptedException {
+        if (record.getVersion() == 1
+                && log.read(state -> state.filers().groups().size()) >= MAX_KNOWN) {
+            throw new IOException("the masters already track " + MAX_KNOWN
+                    + " filer groups; remove retired filers with cluster.forget -filer=<host:port>");
+        }
+        if (record.getVersion() > 0) {
+            await(log.propose(StateCommands.changeRegistry(
+                    ChangeRegistry.newBuilder().addFilerGroups(record).build())));
+        }
+        return log.read(state -> state.filers().group(record.getGroup()));
+    }
+
+    private static void await(CompletableFuture<?> change) throws IOException, InterruptedException {
+        try {
+            change.get();
+        } catch (ExecutionException e) {
+            Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IOException("failed to commit the change: " + cause.getMessage(), e);
         }
     }
 

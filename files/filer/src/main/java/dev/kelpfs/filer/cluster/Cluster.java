@@ -1,6 +1,7 @@
 package dev.kelpfs.filer.cluster;
 
 import dev.kelpfs.filesystem.LocalFiles;
+import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
@@ -55,6 +56,17 @@ public final class Cluster implements AutoCloseable {
     /** Returns the filer's file tree, for gateways in this process. */
     public LocalFiles files() {
         return Objects.requireNonNull(files, "the cluster has no filer");
+    }
+
+    /**
+     * Waits a few seconds for the filer, if there is one, to join its group and find a quorum. Gateways need that to
+     * start.
+     *
+     * @throws MetadataUnavailableException if it still cannot serve
+     */
+    public void awaitMetadata() throws IOException {
+        LocalFiles local = files;
+        if (local != null) local.log().awaitCurrent();
     }
 
     /** Deregisters all servers, which keep serving until {@link #close}. */

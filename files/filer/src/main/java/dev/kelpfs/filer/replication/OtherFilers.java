@@ -6,11 +6,16 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.filer.GetFilerConfigurationRequest;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc;
+import dev.kelpfs.wire.kelp.FilerGroupGrpc;
+import dev.kelpfs.wire.kelp.FilerGroupStatus;
+import dev.kelpfs.wire.kelp.FilerGroupStatusRequest;
 import dev.kelpfs.wire.master.ListClusterNodesRequest;
 import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +24,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param group the filer group; empty for filers without one
  */
-record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
+public record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
     private static final Logger LOG = LoggerFactory.getLogger(OtherFilers.class);
     private static final int RPC_TIMEOUT_SECONDS = 2;
 
@@ -42,18 +47,48 @@ record OtherFilers(KelpClient masters, RpcChannels channels, String group) {
         }
     }
 
+    /** Returns an error message if a running filer of the group has a different metadata store. */
+    public Optional<String> conflict(int signature, Predicate<ServerAddress> isSelf) {
+        return withOtherStore(signature, List.of(), isSelf).stream().findFirst().map(OtherFilers::conflictWith);
+    }
+
+    /** Returns the error for two filers that cannot share their metadata. */
+    static String conflictWith(String filer) {
+        return "filer " + ServerAddress.parse(filer).http()
+                + " in this cluster has a separate metadata store, so neither filer would see the other's files."
+                + " Configure the same store for both, or give this one a unique -filerGroup to run it standalone";
+    }
+
     /**
-     * Returns an error message if another filer in the cluster has a different metadata store, or empty if there is no
-     * such conflict.
+     * Returns the running filers of the group whose store has a different signature.
+     *
+     * @param more filers to check besides those that are connected to the masters
      */
-    Optional<String> conflict(int signature) {
-        return list().stream()
-                .filter(filer -> hasDifferentStore(filer, signature))
-                .findFirst()
-                .map(filer -> "filer " + filer
-                        + " in this cluster has a separate metadata store, so neither filer would see the other's"
-                        + " files. Start all filers with the same -filerGroup to replicate between them, or give"
-                        + " this one a unique -filerGroup to run it standalone");
+    List<String> withOtherStore(int signature, List<String> more, Predicate<ServerAddress> isSelf) {
+        return Stream.concat(list().stream(), more.stream().map(ServerAddress::parse))
+                .distinct()
+                .filter(filer -> !isSelf.test(filer) && hasDifferentStore(filer, signature))
+                .map(ServerAddress::withBothPorts)
+                .toList();
+    }
+
+    /** Returns the metadata leader, if one of the filers is in contact with it. */
+    Optional<String> leaderAmong(List<String> filers) {
+        return filers.stream()
+                .flatMap(filer -> status(ServerAddress.parse(filer)).stream())
+                .map(FilerGroupStatus::getLeader)
+                .filter(leader -> !leader.isEmpty())
+                .findFirst();
+    }
+
+    private Optional<FilerGroupStatus> status(ServerAddress filer) {
+        try {
+            return Optional.of(FilerGroupGrpc.newBlockingStub(channels.to(filer))
+                    .withDeadlineAfter(RPC_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                    .status(FilerGroupStatusRequest.getDefaultInstance()));
+        } catch (StatusRuntimeException e) {
+            return Optional.empty();
+        }
     }
 
     private boolean hasDifferentStore(ServerAddress filer, int signature) {

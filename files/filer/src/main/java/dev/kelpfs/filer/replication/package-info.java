@@ -1,7 +1,6 @@
 /**
- * Replication between filers in one cluster that have separate metadata stores. Each filer sends the current state of
- * changed paths ({@link dev.kelpfs.filer.replication.StateStream}) and applies the states it receives from the others
- * ({@link dev.kelpfs.filer.replication.Replication}). Source: docs/protocol/filer.md, Several filers.
+ * Replication of the embedded metadata store between the filers of a group: finding or founding the group through the
+ * masters, membership, and forced recovery. Source: docs/design/metadata-replication.md.
  */
 @NullMarked
 package dev.kelpfs.filer.replication;

@@ -2,8 +2,8 @@ package dev.kelpfs.filer.rpc;
 
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.entry.EntryPathException;
-import dev.kelpfs.filesystem.data.PeerRejectedException;
 import dev.kelpfs.namespace.NamespaceException;
+import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.namespace.subscription.LogTruncatedException;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.ResponseTrailers;
@@ -75,6 +75,8 @@ final class CallCompletion {
                 };
             case EntryPathException invalid when invalid.isTooLong() -> ErrorCode.NAME_TOO_LONG;
             case LogTruncatedException _ -> ErrorCode.LOG_TRUNCATED;
+            // Not CLUSTER_UNAVAILABLE, which tells clients that nothing was changed.
+            case MetadataUnavailableException _ -> ErrorCode.OTHER;
             case KelpException cluster ->
                 switch (cluster.reason()) {
                     case NO_SPACE -> ErrorCode.NO_SPACE;
@@ -103,11 +105,11 @@ final class CallCompletion {
                 Status.FAILED_PRECONDITION.withDescription(rejected.getMessage());
             case NamespaceException rejected -> Status.UNKNOWN.withDescription(rejected.getMessage());
             case EntryPathException invalidPath -> Status.INVALID_ARGUMENT.withDescription(invalidPath.getMessage());
+            case MetadataUnavailableException noQuorum -> Status.UNAVAILABLE.withDescription(noQuorum.getMessage());
             case KelpException masters
             when masters.getCause() instanceof StatusRuntimeException rpcFailure
                     && rpcFailure.getStatus().getCode() == Status.Code.INVALID_ARGUMENT -> rpcFailure.getStatus();
             case KelpException masters -> Status.UNKNOWN.withDescription(masters.getMessage());
-            case PeerRejectedException rejection -> Status.FAILED_PRECONDITION.withDescription(rejection.getMessage());
             case InterruptedIOException interrupted -> Status.CANCELLED.withDescription(interrupted.getMessage());
             case IOException store -> {
                 LOG.error("gRPC call failed: {}", store.getMessage());

@@ -13,6 +13,8 @@ import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRefusal;
+import dev.kelpfs.wire.kelp.ListedEntries;
+import dev.kelpfs.wire.kelp.ListedRange;
 import dev.kelpfs.wire.kelp.PlacedEntry;
 import dev.kelpfs.wire.kelp.TransactionRequest;
 import dev.kelpfs.wire.kelp.TransactionRequest.RequestCase;
@@ -32,6 +34,8 @@ import java.util.concurrent.TimeoutException;
  */
 final class EntryTransaction {
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final int MAX_LISTED = 1024;
 
     private final Namespace namespace;
     private final ManifestWriter manifestWriter;
@@ -110,6 +114,16 @@ final class EntryTransaction {
                 boolean[] isEmpty = {true};
                 changes.list(EntryPath.parse(request.getLookInto()), NameRange.ALL, entry -> isEmpty[0] = false);
                 out.send(TransactionResponse.newBuilder().setIsEmpty(isEmpty[0]).build());
+            }
+            case LIST -> {
+                ListedRange range = request.getList();
+                long limit = Math.clamp(range.getLimit(), 1, MAX_LISTED);
+                ListedEntries.Builder listed = ListedEntries.newBuilder();
+                namespace.list(
+                        EntryPath.parse(range.getDirectory()),
+                        new NameRange(range.getFrom(), range.getInclusive(), range.getPrefix()).expecting(limit),
+                        entry -> listed.addEntries(ChunkIds.withText(entry)).getEntriesCount() < limit);
+                out.send(TransactionResponse.newBuilder().setListed(listed).build());
             }
             case PUT -> {
                 EntryPath path = EntryPath.parse(request.getPut().getPath());

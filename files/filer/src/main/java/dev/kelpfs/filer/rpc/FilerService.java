@@ -6,6 +6,7 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filer.replication.FilerGroup;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
 import dev.kelpfs.namespace.Namespace;
@@ -13,12 +14,12 @@ import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.namespace.lock.FileLocks;
 import dev.kelpfs.namespace.lock.NamedLocks;
 import dev.kelpfs.namespace.rules.DefaultPlacement;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.rpc.ResponseTrailers;
+import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.filer.AppendToEntryRequest;
 import dev.kelpfs.wire.filer.AppendToEntryResponse;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
@@ -91,6 +92,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -100,6 +102,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     /**
      * The components and settings of the service.
      *
+     * @param group the filer's group, if it has an embedded store
      * @param listLimit the default listing limit
      * @param configuration the GetFilerConfiguration response
      * @param self this filer's address
@@ -112,6 +115,8 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
             Namespace namespace,
             ManifestWriter manifestWriter,
             NamedLocks locks,
+            Optional<FilerGroup> group,
+            RpcChannels channels,
             KelpClient client,
             Supplier<PathRules> rules,
             RemoteFiles remote,
@@ -131,6 +136,8 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     private final SubscriptionCalls subscriptions;
     private final KeyValueCalls values;
     private final LockCalls locks;
+    private final FileLockRouter fileLocks;
+    private final ChangeLog log;
     private final MountRegistry mounts;
     private final KelpClient client;
     private final GetFilerConfigurationResponse configuration;
@@ -146,12 +153,12 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         this.cluster = new ClusterCalls(parts.client, parts.namespace, parts.rules, parts.placement);
         this.subscriptions = new SubscriptionCalls(parts.log, parts.ticker, parts.self, parts.isStopping);
         this.values = new KeyValueCalls(parts.store, parts.log);
-        this.locks = new LockCalls(parts.locks, new FileLocks(parts.ticker));
+        this.locks = new LockCalls(parts.locks);
+        this.fileLocks = new FileLockRouter(parts.group, parts.channels, parts.ticker);
+        this.log = parts.log;
         this.mounts = new MountRegistry(parts.ticker);
         this.client = parts.client;
-        this.configuration = parts.configuration.toBuilder()
-                .setSignature(parts.log.signature())
-                .build();
+        this.configuration = parts.configuration;
         this.clock = parts.clock;
         this.threads = parts.threads;
         this.namespace = parts.namespace;
@@ -175,7 +182,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     @Override
     public void lookupDirectoryEntry(
             LookupDirectoryEntryRequest request, StreamObserver<LookupDirectoryEntryResponse> out) {
-        CallCompletion.respond(out, () -> entries.lookup(request));
+        CallCompletion.respond(out, () -> log.current(() -> entries.lookup(request)));
     }
 
     @Override
@@ -243,7 +250,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
 
     @Override
     public void assignVolume(AssignVolumeRequest request, StreamObserver<AssignVolumeResponse> out) {
-        CallCompletion.respond(out, () -> cluster.assign(request));
+        CallCompletion.respond(out, () -> log.current(() -> cluster.assign(request)));
     }
 
     @Override
@@ -269,7 +276,11 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     @Override
     public void getFilerConfiguration(
             GetFilerConfigurationRequest request, StreamObserver<GetFilerConfigurationResponse> out) {
-        CallCompletion.respond(out, () -> configuration);
+        CallCompletion.respond(out, () -> {
+            // A filer that is about to join its group does not know the signature yet.
+            if (log.suspension().isPresent()) log.awaitCurrent();
+            return configuration.toBuilder().setSignature(log.signature()).build();
+        });
     }
 
     @Override
@@ -328,7 +339,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
 
     @Override
     public void posixLock(PosixLockRequest request, StreamObserver<PosixLockResponse> out) {
-        CallCompletion.respond(out, () -> locks.file(request));
+        CallCompletion.respond(out, () -> fileLocks.handle(request));
     }
 
     @Override

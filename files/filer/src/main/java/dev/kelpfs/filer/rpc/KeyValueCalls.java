@@ -32,6 +32,7 @@ final class KeyValueCalls {
         CallCompletion.require(!request.getKey().isEmpty(), "key");
         KvGetResponse.Builder response = KvGetResponse.newBuilder();
         try {
+            log.awaitCurrent();
             store.value(request.getKey()).ifPresent(response::setValue);
         } catch (IOException e) {
             response.setError(CallCompletion.inBand(e));

@@ -32,11 +32,9 @@ final class LockCalls {
     private static final long MAX_GENERATION = Long.MAX_VALUE / 2;
 
     private final NamedLocks named;
-    private final FileLocks files;
 
-    LockCalls(NamedLocks named, FileLocks files) {
+    LockCalls(NamedLocks named) {
         this.named = named;
-        this.files = files;
     }
 
     LockResponse lock(LockRequest request) throws StatusException, IOException {
@@ -116,7 +114,7 @@ final class LockCalls {
         return FindLockOwnerResponse.newBuilder().setOwner(owner).build();
     }
 
-    PosixLockResponse file(PosixLockRequest request) throws StatusException {
+    static PosixLockResponse file(FileLocks files, PosixLockRequest request) throws StatusException {
         PosixLockRange lock = request.getLock();
         String file = request.getKey();
         PosixLockResponse.Builder response = PosixLockResponse.newBuilder();

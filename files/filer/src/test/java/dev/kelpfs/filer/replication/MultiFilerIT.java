@@ -4,36 +4,32 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kelpfs.core.Ticker;
-import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.FilerCluster;
-import dev.kelpfs.filer.StoreMigration;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
-import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.kelp.FilerReplicationGrpc;
-import dev.kelpfs.wire.kelp.ForgetFilerRequest;
+import dev.kelpfs.wire.kelp.FilerGroupGrpc;
+import dev.kelpfs.wire.kelp.FilerGroupMember;
+import dev.kelpfs.wire.kelp.FilerGroupStatus;
+import dev.kelpfs.wire.kelp.FilerGroupStatusRequest;
+import dev.kelpfs.wire.kelp.RemoveFilerRequest;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.time.InstantSource;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Tests filers in the same group, each with a separate store. */
+/** Tests filers in one group, which replicate their embedded stores with Raft. */
 class MultiFilerIT {
     private static final Duration TIMEOUT = Await.MAX_TIMEOUT;
-    private static final int FILE_COUNT = 50;
 
     private static TestDirectory directory;
     private static FilerCluster cluster;
@@ -51,137 +47,105 @@ class MultiFilerIT {
     }
 
     @Test
-    void filersInGroupReplicateFiles() throws Exception {
-        try (FilerClient one = client(member("one", "members"))) {
-            store(one, "/before", "copied first");
-            try (FilerClient two = client(member("two", "members"))) {
-                assertThat(read(two, "/before")).isEqualTo("copied first");
-                store(one, "/a/first", "one");
-                store(two, "/b/second", "two");
-                Await.until(
-                        "both files are on both filers",
-                        TIMEOUT,
-                        () -> two.find("/a/first").isPresent()
-                                && one.find("/b/second").isPresent());
-                assertThat(read(two, "/a/first")).isEqualTo("one");
-                one.rename("/a", "/c");
-                Await.until(
-                        "the directory is renamed",
-                        TIMEOUT,
-                        () -> two.find("/c/first").isPresent() && two.find("/a").isEmpty());
-                assertThat(read(two, "/c/first")).isEqualTo("one");
+    void secondFilerJoinsAsLearnerAndNeverLowersAvailability() throws Exception {
+        Server first = member("learner-1", "learner");
+        try (FilerClient one = client(first)) {
+            store(one, "/before", "from the snapshot");
+            Server second = member("learner-2", "learner");
+            try (FilerClient two = client(second)) {
+                awaitMembers(first, 1, 1);
+                assertThat(read(two, "/before")).isEqualTo("from the snapshot");
+                store(two, "/a/file", "two");
+                assertThat(read(one, "/a/file")).isEqualTo("two");
+                one.rename("/a", "/b");
+                assertThat(two.find("/a/file")).isEmpty();
+                assertThat(read(two, "/b/file")).isEqualTo("two");
             }
+            second.close();
+            store(one, "/after", "without the learner");
+        } finally {
+            first.close();
         }
     }
 
-    /** It may still have files that have since been deleted, and its changes would never be replicated. */
     @Test
-    void evictedFilerCannotRejoinWithStaleMetadata() throws Exception {
-        Server stays = member("stays", "forgetting");
-        Server leaves = member("leaves", "forgetting");
-        try (FilerClient one = client(stays);
-                FilerClient two = client(leaves)) {
-            store(two, "/file", "known to both");
-            Await.until(
-                    "the file is replicated", TIMEOUT, () -> one.find("/file").isPresent());
-        }
-        leaves.close();
-        try (RpcChannels channels = new RpcChannels(cluster.rpc())) {
-            ForgetFilerRequest request = ForgetFilerRequest.newBuilder()
-                    .setFiler(leaves.address().http())
-                    .build();
-            FilerReplicationGrpc.FilerReplicationBlockingStub filer =
-                    FilerReplicationGrpc.newBlockingStub(channels.to(stays.address()));
-            Await.until("the filer is evicted", TIMEOUT, () -> tryEvict(filer, request));
-        }
-        assertThatThrownBy(() -> member("leaves", "forgetting"))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("Move its store aside");
-        try (FilerClient fresh = client(member("anew", "forgetting"))) {
-            assertThat(read(fresh, "/file")).isEqualTo("known to both");
+    void threeFilersSurviveLossOfFounderAndReplaceIt() throws Exception {
+        Server founder = member("three-1", "three");
+        try (Server second = member("three-2", "three");
+                Server third = member("three-3", "three");
+                FilerClient two = client(second);
+                FilerClient three = client(third)) {
+            awaitMembers(second, 3, 0);
+            awaitMembers(third, 3, 0);
+            store(two, "/file", "before");
+            founder.close();
+            store(three, "/file", "after");
+            assertThat(read(two, "/file")).isEqualTo("after");
+
+            try (Server fourth = member("three-4", "three");
+                    FilerClient four = client(fourth)) {
+                awaitMembers(fourth, 4, 0);
+                assertThat(read(four, "/file")).isEqualTo("after");
+                Await.until("the founder is removed", TIMEOUT, () -> tryRemove(second, founder));
+                awaitMembers(fourth, 3, 0);
+            }
+        } finally {
+            founder.close();
         }
     }
 
-    /** Tries to evict a filer. The request is rejected while that filer still appears to be alive. */
-    private static boolean tryEvict(
-            FilerReplicationGrpc.FilerReplicationBlockingStub filer, ForgetFilerRequest request) {
+    @Test
+    void filerWithUnrelatedMetadataIsRejectedAndKeepsIt() throws Exception {
+        try (Server alone = member("unrelated", "elsewhere");
+                FilerClient client = client(alone)) {
+            store(client, "/mine", "kept");
+        }
+        try (Server owner = member("owner", "taken");
+                FilerClient client = client(owner)) {
+            store(client, "/theirs", "also kept");
+            assertThatThrownBy(() -> member("unrelated", "taken"))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("separate metadata store");
+        }
+        try (Server alone = member("unrelated", "elsewhere");
+                FilerClient client = client(alone)) {
+            assertThat(read(client, "/mine")).isEqualTo("kept");
+        }
+    }
+
+    private static FilerGroupGrpc.FilerGroupBlockingStub group(ServerAddress filer) {
+        return FilerGroupGrpc.newBlockingStub(cluster.channels().to(filer));
+    }
+
+    private static FilerGroupStatus status(Server filer) {
+        return group(filer.address()).status(FilerGroupStatusRequest.getDefaultInstance());
+    }
+
+    private static void awaitMembers(Server filer, int voters, int learners) throws InterruptedException {
+        Await.until(voters + " voters and " + learners + " learners", TIMEOUT, () -> {
+            FilerGroupStatus status = status(filer);
+            return status.getProblem().isEmpty()
+                    && status.getMembersCount() == voters + learners
+                    && status.getMembersList().stream()
+                                    .filter(FilerGroupMember::getIsVoter)
+                                    .count()
+                            == voters;
+        });
+    }
+
+    /** Tries to remove a filer. The request is rejected while that filer still appears to be alive. */
+    private static boolean tryRemove(Server member, Server removed) {
+        String leader = status(member).getLeader();
+        if (leader.isEmpty()) return false;
         try {
-            filer.forget(request);
+            group(ServerAddress.parse(leader))
+                    .remove(RemoveFilerRequest.newBuilder()
+                            .setFiler(removed.address().http())
+                            .build());
             return true;
         } catch (StatusRuntimeException e) {
-            assertThat(e.getStatus().getCode()).isEqualTo(Status.Code.FAILED_PRECONDITION);
-            return false;
-        }
-    }
-
-    @Test
-    void backupStoreFollowsMetadata() throws Exception {
-        Server server = member("saved", "saving");
-        StoreMigration.Target second = new StoreMigration.Target(directory.resolve("second"), Optional.empty());
-        try (FilerClient filer = client(server);
-                RpcChannels channels = new RpcChannels(cluster.rpc())) {
-            for (int i = 0; i < FILE_COUNT; i++) store(filer, "/before/" + i, "there at the start");
-            try (StoreMigration backup = copyOf(server, second, channels)) {
-                backup.copy().follow();
-                Await.until(
-                        "the initial copy is complete",
-                        TIMEOUT,
-                        () -> backup.copy().status().getBehindMillis() >= 0);
-                store(filer, "/d/later", "changed since");
-                filer.rename("/before", "/d/after");
-                Await.until(
-                        "the changes are replicated",
-                        TIMEOUT,
-                        () -> backup.copy().compare().different().isEmpty());
-            }
-            store(filer, "/d/away", "changed while the backup was stopped");
-            try (StoreMigration backup = copyOf(server, second, channels)) {
-                backup.copy().follow();
-                Await.until(
-                        "the last change is replicated",
-                        TIMEOUT,
-                        () -> backup.copy().compare().different().isEmpty());
-                assertThat(backup.copy().applied())
-                        .as("changes applied by the second run, which must be incremental")
-                        .isLessThan(FILE_COUNT);
-            }
-        }
-    }
-
-    private static StoreMigration copyOf(Server server, StoreMigration.Target target, RpcChannels channels)
-            throws IOException {
-        return StoreMigration.open(
-                server.address(),
-                target,
-                new StoreMigration.Environment(
-                        RealDisk.create(), InstantSource.system(), Ticker.system(), new SecureRandom(), channels));
-    }
-
-    /** The old filer serves throughout, and the new one resumes where the copy ended. */
-    @Test
-    void migratesMetadataToAnotherStore() throws Exception {
-        Server server = member("old", "moving");
-        try (FilerClient old = client(server)) {
-            for (int i = 0; i < 30; i++) store(old, "/d" + i % 3 + "/" + i, "file " + i);
-            StoreMigration.Target target = new StoreMigration.Target(directory.resolve("new"), Optional.empty());
-            try (RpcChannels channels = new RpcChannels(cluster.rpc());
-                    StoreMigration migration = copyOf(server, target, channels)) {
-                migration.copy().copy();
-                store(old, "/d1/during", "changed while it compares");
-                MetadataCopy.Comparison found = migration.copy().compare();
-                assertThat(found.different()).isEmpty();
-                assertThat(found.directories())
-                        .as("the root and three subdirectories")
-                        .isEqualTo(4);
-            }
-            store(old, "/d1/after", "changed before the new filer starts");
-            try (FilerClient next = client(member("new", "moving"))) {
-                assertThat(read(next, "/d2/29")).isEqualTo("file 29");
-                Await.until(
-                        "the last change is replicated",
-                        TIMEOUT,
-                        () -> next.find("/d1/after").isPresent());
-            }
+            // An earlier attempt may have taken effect although it failed.
+            return e.getStatus().getCode() == Status.Code.NOT_FOUND;
         }
     }
 

@@ -87,6 +87,8 @@ class ContentWriteTest {
                     namespace,
                     new ManifestWriter(namespace, writer, placement, false),
                     null,
+                    Optional.empty(),
+                    null,
                     unusedClient,
                     () -> PathRules.NONE,
                     null,

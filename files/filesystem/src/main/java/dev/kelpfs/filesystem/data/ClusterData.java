@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -44,7 +45,7 @@ import java.util.stream.Collectors;
 public record ClusterData(
         KelpClient masters,
         String group,
-        int store,
+        IntSupplier store,
         String defaultCollection,
         ChunkStore chunks,
         PathPlacement placement)
@@ -75,7 +76,7 @@ public record ClusterData(
      * group is standalone, even if the cluster also has SeaweedFS filers.
      */
     private boolean sharesNamespace(RegisteredFiler other) {
-        return other.getStore() == store
+        return other.getStore() == store.getAsInt()
                 || (!group.isEmpty() && other.getGroup().equals(group));
     }
 

@@ -7,8 +7,8 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.LaggedPosition;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.Journal;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Deletes the data listed in the deletion journal, on a single thread. The store is synced first, because a power loss
  * could otherwise restore an entry whose data is gone. Failed deletions stay in the journal and are retried with
- * exponential backoff.
+ * exponential backoff. In a replicated namespace only the leader deletes.
  */
 public final class DataDeletions implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataDeletions.class);
@@ -38,6 +38,8 @@ public final class DataDeletions implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
     private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+    /** How long deleted data is retained for downloads at other filers, which this one cannot see. */
+    private static final Duration READ_GRACE = Duration.ofSeconds(5);
     /** Maximum time that deleted data is retained for an in-progress download. */
     private static final long MAX_READ_NANOS = Duration.ofHours(1).toNanos();
 
@@ -47,10 +49,9 @@ public final class DataDeletions implements AutoCloseable {
     private final ReadsInProgress reads;
     private final EntryPath buckets;
     private final Ticker ticker;
+    private final LaggedPosition readGrace;
     private final Thread thread =
             Thread.ofVirtual().name("kelp-filer-deletions").unstarted(this::run);
-    private final KnownFilers knownFilers;
-    private final ReferencedChunkCheck referenceCheck;
     /** Sequence number of the last journal record attempted. */
     private long position;
     /** Sequence number of the last journal record scanned for collection deletions. */
@@ -92,17 +93,9 @@ public final class DataDeletions implements AutoCloseable {
     }
 
     DataDeletions(
-            EntryStore store,
-            ChangeLog log,
-            KnownFilers knownFilers,
-            ReferencedChunkCheck referenceCheck,
-            Servers servers,
-            ReadsInProgress reads,
-            EntryPath buckets,
-            Ticker ticker) {
+            EntryStore store, ChangeLog log, Servers servers, ReadsInProgress reads, EntryPath buckets, Ticker ticker) {
         this.buckets = buckets;
-        this.knownFilers = knownFilers;
-        this.referenceCheck = referenceCheck;
+        this.readGrace = new LaggedPosition(log, ticker, READ_GRACE);
         this.store = store;
         this.log = log;
         this.servers = servers;
@@ -113,15 +106,12 @@ public final class DataDeletions implements AutoCloseable {
     /**
      * Starts the deletion thread.
      *
-     * @param knownFilers the filers that must apply a change before its data is deleted
      * @param reads in-progress downloads, whose data is deleted only after they finish
      * @param buckets the parent directory of all buckets
      */
     public static DataDeletions start(
             EntryStore store,
-            Namespace namespace,
             ChangeLog log,
-            KnownFilers knownFilers,
             KelpClient client,
             Optional<LocalVolumes> local,
             ChunkManifests manifests,
@@ -130,14 +120,7 @@ public final class DataDeletions implements AutoCloseable {
             Ticker ticker)
             throws IOException {
         DataDeletions deletions = new DataDeletions(
-                store,
-                log,
-                knownFilers,
-                new ReferencedChunkCheck(namespace, log, knownFilers),
-                new DataServers(client, local, manifests)::delete,
-                reads,
-                buckets,
-                ticker);
+                store, log, new DataServers(client, local, manifests)::delete, reads, buckets, ticker);
         Set<String> pendingCollections = new HashSet<>();
         store.read(Journal.DELETIONS, 0, record -> {
             pendingCollections.add(deletion(record).getCollection());
@@ -176,11 +159,11 @@ public final class DataDeletions implements AutoCloseable {
      */
     boolean deleteBatch() {
         try {
+            log.discardUploads();
+            if (!log.isLeader()) return false;
             Batch collections = collections();
             if (!collections.numbers.isEmpty()) return delete(collections);
-            long deletable = knownFilers.deletableNanos();
-            log.discardUploads(deletable);
-            Batch due = due(deletable);
+            Batch due = due(log.isReplicated() ? readGrace.nanos() : Long.MAX_VALUE);
             if (due.numbers.isEmpty()) return false;
             position = due.numbers.getLast();
             return delete(due);
@@ -198,7 +181,6 @@ public final class DataDeletions implements AutoCloseable {
             long number = batch.numbers.get(i);
             if (problems.get(i).isPresent()) continue;
             done.addToJournal(new StoreChange.Remove(Journal.DELETIONS, number, number));
-            referenceCheck.deleted(batch.deletions.get(i), done);
         }
         log.commit(done);
         for (int i = 0; i < batch.numbers.size(); i++) {
@@ -209,7 +191,7 @@ public final class DataDeletions implements AutoCloseable {
         return true;
     }
 
-    /** Skips deleting a collection if another filer has since recreated its bucket. */
+    /** Skips deleting a collection if its bucket has been recreated through another filer. */
     private List<DataDeletion> withoutBuckets(List<DataDeletion> deletions) throws IOException {
         List<DataDeletion> safe = new ArrayList<>();
         for (DataDeletion deletion : deletions) {
@@ -236,10 +218,7 @@ public final class DataDeletions implements AutoCloseable {
         backoff = longer.compareTo(MAX_BACKOFF) < 0 ? longer : MAX_BACKOFF;
     }
 
-    /**
-     * Returns the next batch of deletions up to the given log position. Chunks that have been referenced again are
-     * marked to be kept.
-     */
+    /** Returns the next batch of deletions up to the given log position. */
     private Batch due(long deletable) throws IOException {
         Batch pending = new Batch();
         store.read(
@@ -247,16 +226,13 @@ public final class DataDeletions implements AutoCloseable {
                 position,
                 record -> record.number() <= deletable && pending.add(record.number(), deletion(record)));
         Batch due = new Batch();
-        if (pending.numbers.isEmpty() || !referenceCheck.begin(deletable)) return due;
         for (int i = 0; i < pending.numbers.size(); i++) {
             boolean isRecent = log.latestNanos() - pending.numbers.get(i) < MAX_READ_NANOS;
             if (isRecent && reads.isReadingAny(pending.deletions.get(i).getChunksList())) {
                 scheduleRetry("a deleted file is still being read");
                 continue;
             }
-            Optional<DataDeletion> checked = referenceCheck.check(pending.deletions.get(i));
-            if (checked.isEmpty()) break;
-            due.add(pending.numbers.get(i), checked.get());
+            due.add(pending.numbers.get(i), pending.deletions.get(i));
         }
         return due;
     }

@@ -1,28 +1,33 @@
 package dev.kelpfs.namespace.changelog;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.Journal;
+import dev.kelpfs.namespace.store.JournalRecord;
 import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.DataDeletion;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +36,10 @@ import org.slf4j.LoggerFactory;
  * next batch, so they share one write and one sync.
  *
  * <p>Every event has a unique, increasing timestamp in nanoseconds since the epoch, and becomes visible atomically with
- * its change. Thread-safe.
+ * its change.
+ *
+ * <p>The log starts standalone. After {@link #replicate}, commits go through a consensus log instead, and reads must be
+ * preceded by {@link #awaitCurrent}. Thread-safe.
  */
 public final class ChangeLog {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLog.class);
@@ -41,49 +49,49 @@ public final class ChangeLog {
     private static final ByteString DROPPED_UNTIL_KEY = ByteString.copyFromUtf8("kelp.events-forgotten");
 
     private static final long LOST_NANOS = 1_000_000_000;
-    private static final int EVENTS_PER_PAGE = 1000;
+    /** How long a request waits for the filer to join its group, or for a read barrier. */
+    private static final Duration AVAILABILITY_TIMEOUT = Duration.ofSeconds(8);
+    /** How far a replica's log time may trail its clock before a subscriber's heartbeat advances it. */
+    private static final long MAX_IDLE_NANOS = 1_000_000_000;
+
+    private static final int MAX_DISCARDED_UPLOADS = 10_000;
+    private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     private final EntryStore store;
     private final InstantSource clock;
-    private final int signature;
+    private final long openedNanos;
+    private final LogWriter writer;
     private final GroupCommit commits;
-    /** Events up to this time may have been dropped; 0 if none have been. */
-    private volatile long droppedUntilNanos;
-    /** Change listeners, keyed by directory path. */
-    private final Map<String, List<Runnable>> listeners = new ConcurrentHashMap<>();
-
     private final OpenUploads uploads = new OpenUploads();
     private final DroppedCollections dropped = new DroppedCollections();
-    private final EntryVersions versions;
-    private final RenamedData renamed;
     private final PendingRenames moves;
-    private final LogEpochs epochs;
+    /** Bound while the calling thread's reads need no further read barrier. */
+    private final ScopedValue<Boolean> current = ScopedValue.newInstance();
+
+    private final DirectoryWatchers watchers =
+            new DirectoryWatchers(action -> ScopedValue.where(current, false).run(action));
+
+    private volatile int signature;
+    /** Events up to this time may have been dropped; 0 if none have been. */
+    private volatile long droppedUntilNanos;
     /** Whether the journal may still contain pending uploads from before the last restart. */
-    private volatile boolean hasOldUploads;
+    private volatile boolean hasOldUploads = true;
 
-    private volatile boolean isShared;
-    /** The reason changes are rejected, or empty if they are accepted. */
-    private volatile String rejection = "";
+    private volatile @Nullable Replica replica;
+    /** Incomplete while requests must wait. */
+    private volatile CompletableFuture<Void> resumed = DONE;
 
-    private ChangeLog(EntryStore store, InstantSource clock, int signature, LogEpochs epochs) throws IOException {
+    private volatile String suspension = "";
+
+    private ChangeLog(EntryStore store, InstantSource clock, int signature, long openedNanos) throws IOException {
         this.store = store;
         this.clock = clock;
         this.signature = signature;
-        this.versions = EntryVersions.open(store, signature);
-        this.renamed = new RenamedData(store);
+        this.openedNanos = openedNanos;
+        this.droppedUntilNanos = droppedUntilNanos(store);
         this.moves = new PendingRenames(store);
-        this.epochs = epochs;
-        this.commits = new GroupCommit(
-                store,
-                clock,
-                signature,
-                uploads,
-                versions,
-                renamed,
-                moves,
-                epochs.openedNanos(),
-                store.lastNumber(Journal.EVENTS));
-        store.read(Journal.UPLOADS, 0, record -> hasOldUploads = uploads.restore(record));
+        this.writer = new LogWriter(store, clock, this::signature, uploads, moves, openedNanos);
+        this.commits = new GroupCommit(writer::write);
     }
 
     /** Opens the log of a store. A new store gets a random signature. */
@@ -96,111 +104,184 @@ public final class ChangeLog {
                     ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature));
             store.apply(List.of(new StoreChange.PutValue(SIGNATURE_KEY, value)));
         }
-        // Start after the last event in case the clock went backwards. Add a margin, because events lost in a power
-        // failure may have had later timestamps that peers have seen and that must not be reused.
-        long now = GroupCommit.nanos(clock.instant());
-        long droppedUntil = store.value(DROPPED_UNTIL_KEY)
-                .map(value -> Long.parseLong(value.toStringUtf8()))
-                .orElse(0L);
-        // Include the truncation point in case all events were dropped. Timestamps before it would make peers appear to
-        // have been offline too long.
-        long last = Math.max(droppedUntil, LogEpochs.latestNanos(store));
+        // Include the truncation point in case all events were dropped.
+        long last = droppedUntilNanos(store);
         for (Journal journal : Journal.values()) last = Math.max(last, store.lastNumber(journal));
-        long opened = LogEpochs.nextNanos(store, last < now ? now : last + LOST_NANOS);
-        ChangeLog log = new ChangeLog(
-                store, clock, signature, LogEpochs.open(store, random.nextLong(1, Long.MAX_VALUE), opened));
-        if (log.recordsVersions()) {
-            store.apply(List.of(log.epochs.record()));
-            store.sync();
-        }
-        log.droppedUntilNanos = droppedUntil;
-        return log;
+        // Start after the last event in case the clock went backwards. Add a margin, because events lost in a power
+        // failure may have had later timestamps that subscribers have seen.
+        long now = EpochNanos.now(clock);
+        return new ChangeLog(store, clock, signature, last < now ? now : last + LOST_NANOS);
     }
 
-    /** Returns this store's permanent id, which identifies replicated changes. */
+    private static long droppedUntilNanos(EntryStore store) throws IOException {
+        return store.value(DROPPED_UNTIL_KEY).map(ChangeLog::nanos).orElse(0L);
+    }
+
+    private static long nanos(ByteString decimal) {
+        return Long.parseLong(decimal.toStringUtf8());
+    }
+
+    /**
+     * Makes requests wait, and fail after a few seconds, until {@link #resume} is called.
+     *
+     * @param reason the error message for clients
+     */
+    public synchronized void suspend(String reason) {
+        suspension = reason;
+        if (resumed.isDone()) resumed = new CompletableFuture<>();
+    }
+
+    /** Lets requests proceed. */
+    public synchronized void resume() {
+        resumed.complete(null);
+    }
+
+    /** Returns why requests must wait, or empty if they need not. */
+    public Optional<String> suspension() {
+        return resumed.isDone() ? Optional.empty() : Optional.of(suspension);
+    }
+
+    /**
+     * Makes the store a replica, while requests are running. They wait until {@link Replica#connect} is called. A
+     * founder's store becomes the group's initial state; any other store must be replaced by a snapshot.
+     */
+    public Replica replicate(Replica.Identity identity) throws IOException {
+        suspend("this filer is opening its Raft log");
+        Replica created = new Replica(this, store, writer, identity);
+        signature = identity.signature();
+        replica = created;
+        return created;
+    }
+
+    /** Returns whether other filers replicate the store and may change it concurrently. */
+    public boolean isReplicated() {
+        return replica != null;
+    }
+
+    /**
+     * Returns whether this filer should do the group's background work. During a leader change two filers may, so that
+     * work must be safe to repeat.
+     */
+    public boolean isLeader() {
+        Replica member = replica;
+        return member == null ? resumed.isDone() : member.isLeader();
+    }
+
+    /** Returns whether the calling thread may read the store without {@link #awaitCurrent}. Never blocks. */
+    public boolean isCurrent() {
+        return (resumed.isDone() && replica == null) || current.isBound();
+    }
+
+    /**
+     * Waits until the store has every change that any filer acknowledged before this call.
+     *
+     * @throws MetadataUnavailableException if there is no quorum
+     */
+    public void awaitCurrent() throws IOException {
+        if (isCurrent()) return;
+        Replica member = awaitResumed();
+        if (member != null) await(member.quorum().readBarrier(), AVAILABILITY_TIMEOUT);
+    }
+
+    /** Work that reads or changes metadata. */
+    @FunctionalInterface
+    public interface Work<T, X extends Exception> {
+        T run() throws X, IOException;
+    }
+
+    /**
+     * Runs one request. It sees every change acknowledged before it began, also in the settings that {@link #watch}
+     * keeps cached, and all its reads share one read barrier.
+     *
+     * @throws MetadataUnavailableException if there is no quorum
+     */
+    public <T, X extends Exception> T current(Work<T, X> work) throws X, IOException {
+        if (isCurrent()) return work.run();
+        awaitCurrent();
+        await(watchers.scheduled(), AVAILABILITY_TIMEOUT);
+        return assumingCurrent(work);
+    }
+
+    /**
+     * Like the wait in {@link #current}, but without blocking.
+     *
+     * @return a future that fails within a few seconds if there is no quorum
+     */
+    public CompletableFuture<Void> whenCurrent() {
+        return resumed.thenCompose(_ -> readBarrier())
+                .thenCompose(_ -> watchers.scheduled())
+                .orTimeout(AVAILABILITY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private CompletableFuture<Void> readBarrier() {
+        Replica member = replica;
+        try {
+            return member == null ? DONE : member.quorum().readBarrier();
+        } catch (MetadataUnavailableException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /** Runs work without read barriers: either {@link #whenCurrent} has completed, or stale reads are acceptable. */
+    @SuppressWarnings("unchecked") // the work throws only X, IOException and unchecked exceptions
+    public <T, X extends Exception> T assumingCurrent(Work<T, X> work) throws X, IOException {
+        try {
+            return ScopedValue.where(current, true).call(work::run);
+        } catch (Exception e) {
+            throw (X) e;
+        }
+    }
+
+    private @Nullable Replica awaitResumed() throws IOException {
+        try {
+            if (!resumed.isDone()) await(resumed, AVAILABILITY_TIMEOUT);
+            return replica;
+        } catch (MetadataUnavailableException e) {
+            throw new MetadataUnavailableException(suspension);
+        }
+    }
+
+    /** Waits for a step of replication, which other threads may be waiting for too. */
+    static <T> T await(CompletableFuture<T> step, Duration timeout) throws IOException {
+        try {
+            return step.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof MetadataUnavailableException unavailable) throw unavailable;
+            throw new MetadataUnavailableException(
+                    "no quorum: " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
+        } catch (TimeoutException e) {
+            throw new MetadataUnavailableException("this filer has no quorum or is catching up");
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the other filers");
+        }
+    }
+
+    /** Returns the store's permanent id. All replicas of a store share it. */
     public int signature() {
         return signature;
     }
 
     /** Returns the timestamp of the latest change. Subsequent reads include all events up to it. */
     public long latestNanos() {
-        return commits.committedNanos();
+        return writer.committedNanos();
     }
 
     /**
      * Waits for in-flight commits and returns the current log time. All events up to that time are readable, and future
      * events will have later timestamps.
      */
-    public long settledNanos() {
-        return commits.settledNanos();
+    public long settledNanos() throws IOException {
+        // A replica's log time advances only with commits.
+        if (isReplicated() && EpochNanos.now(clock) - latestNanos() > MAX_IDLE_NANOS) commit(begin());
+        return writer.settledNanos();
     }
 
-    /**
-     * Like {@link #settledNanos}, but also requires that all events for renamed directories have been published.
-     *
-     * @return the settled time, or {@code Long.MAX_VALUE} if some of those events are still pending
-     */
-    public long settledMovesNanos() {
-        return commits.settledMovesNanos();
-    }
-
-    /** Starts recording a version for every path change, which replication to other filers requires. */
-    public synchronized void recordVersions() throws IOException {
-        if (versions.isRecording()) return;
-        StoreTransaction change = begin();
-        change.syncOnCommit();
-        change.addToJournal(epochs.record());
-        change.addToJournal(versions.record());
-        commit(change);
-    }
-
-    /** Converts a timestamp in this log into a position for another filer to store. */
-    public LogPosition position(long nanos) {
-        return new LogPosition(nanos, epochs.current());
-    }
-
-    /**
-     * Returns the timestamp of the latest local event that a peer at the given position has received. This can be
-     * earlier than the position's timestamp if this filer has since lost events in a crash.
-     */
-    public long validNanos(LogPosition position) {
-        return epochs.valid(position);
-    }
-
-    /**
-     * Returns whether path versions are recorded, which is the case once another filer has followed this one or copied
-     * its metadata.
-     */
-    public boolean recordsVersions() {
-        return versions.isRecording();
-    }
-
-    /** Records that another filer shares this namespace and may modify it concurrently. */
-    public void markShared() {
-        isShared = true;
-    }
-
-    /** Returns whether another filer shares, or has shared, this namespace. */
-    public boolean isShared() {
-        return isShared;
-    }
-
-    /**
-     * Returns the version of a path's latest change, or {@link EntryVersion#NONE} if none was recorded. To get a
-     * consistent entry and version, read the version again after reading the entry and retry if it changed.
-     */
-    public EntryVersion version(EntryPath path) throws IOException {
-        if (!versions.isRecording()) return versions.of(path);
-        // Read the pending renames first, because once a rename completes the path has its own version.
-        OptionalLong known = moves.nanosOf(path);
-        long renamedNanos = known.isPresent() ? known.getAsLong() : commits.settledRenameNanos(path);
-        EntryVersion own = versions.of(path);
-        return own.nanos() >= renamedNanos ? own : new EntryVersion(renamedNanos, signature);
-    }
-
-    /** Returns the version of a hard link's shared state. */
-    public EntryVersion linkVersion(ByteString linkId) throws IOException {
-        return versions.ofLink(linkId);
+    /** Returns whether all future events will be later than the given time. */
+    public boolean hasPassed(long nanos) throws IOException {
+        if (latestNanos() >= nanos) return true;
+        if (isReplicated() && EpochNanos.now(clock) > nanos) commit(begin());
+        return writer.settledNanos() >= nanos;
     }
 
     /** Returns the directory renames whose per-entry events have not all been published yet. */
@@ -208,61 +289,75 @@ public final class ChangeLog {
         return moves;
     }
 
-    /** Returns the index from chunks to the current and former paths of their renamed files. */
-    public RenamedData renamedData() {
-        return renamed;
-    }
-
-    /**
-     * Returns the log time at which this process started. Peers may hold changes from before that time that this filer
-     * has lost in a crash.
-     */
-    public long openedNanos() {
-        return epochs.openedNanos();
-    }
-
     /** Returns the collections of deleted buckets whose data has not been removed yet. */
     public DroppedCollections droppedCollections() {
         return dropped;
     }
 
-    /**
-     * Makes all subsequent commits fail.
-     *
-     * @param reason the error message for clients, or an empty string to accept changes again
-     */
-    public void rejectChanges(String reason) {
-        rejection = reason;
-    }
-
     /** Starts a transaction. */
     public StoreTransaction begin() {
-        return new StoreTransaction(store);
+        return begin(1);
+    }
+
+    /**
+     * Starts a transaction that may be a repetition.
+     *
+     * @param attempt starts at 1 and counts the {@link ConflictException}s so far
+     */
+    public StoreTransaction begin(int attempt) {
+        StoreTransaction transaction = new StoreTransaction(new ReadSet(store, isReplicated()));
+        transaction.attempt = attempt;
+        return transaction;
     }
 
     /**
      * Commits all changes in a transaction.
      *
      * @return its events, with their timestamps
+     * @throws ConflictException if another filer has changed what the transaction read
      * @throws IOException if the store failed; the outcome is then unknown, but the changes are never partially applied
      */
     public List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
-        requireWritable();
         Set<FileId> stored = uploads.end(transaction);
         // Register dropped collections before the commit, because a bucket with the same name could be created right
         // after it.
         for (DataDeletion deletion : transaction.unneeded) {
-            if (!deletion.getCollection().isEmpty())
-                dropped.add(deletion.getCollection(), GroupCommit.nanos(clock.instant()));
+            if (!deletion.getCollection().isEmpty()) dropped.add(deletion.getCollection(), EpochNanos.now(clock));
         }
-        List<SubscribeMetadataResponse> events = commits.commit(transaction);
+        Replica member = awaitResumed();
+        if (member == null) {
+            try {
+                List<SubscribeMetadataResponse> events = commits.commit(transaction);
+                uploads.ended(stored);
+                watchers.run(events);
+                return events;
+            } catch (ConflictException e) {
+                // This filer became a replica while the transaction was queued.
+                member = Objects.requireNonNull(awaitResumed());
+            }
+        }
+        List<SubscribeMetadataResponse> events = member.commit(transaction);
         uploads.ended(stored);
-        if (!listeners.isEmpty()) events.forEach(this::publish);
         return events;
     }
 
-    private void requireWritable() throws IOException {
-        if (!rejection.isEmpty()) throw new IOException("this filer is rejecting writes: " + rejection);
+    /** Called on every replica before a transaction is written. */
+    void beforeWrite(StoreTransaction transaction) {
+        for (StoreChange change : transaction.changes) {
+            if (change instanceof StoreChange.PutValue(var key, var value) && key.equals(DROPPED_UNTIL_KEY))
+                droppedUntilNanos = nanos(value);
+        }
+    }
+
+    /** Called on every replica after a transaction is written. */
+    void applied(List<SubscribeMetadataResponse> events) {
+        watchers.schedule(events);
+    }
+
+    /** Called after the store's content was replaced. */
+    void reloaded() throws IOException {
+        droppedUntilNanos = droppedUntilNanos(store);
+        watchers.scheduleAll();
     }
 
     /**
@@ -282,29 +377,53 @@ public final class ChangeLog {
         commit(change);
     }
 
-    /**
-     * Queues orphaned uploads from before the last startup for deletion. Does nothing until all peers have caught up,
-     * because after a power loss a peer may still have the entry and send it back.
-     *
-     * @param appliedNanos the position that all peers have applied, with all their earlier changes having arrived here
-     */
-    public void discardUploads(long appliedNanos) throws IOException {
-        if (!hasOldUploads || appliedNanos < openedNanos()) return;
-        List<FileChunk> chunks = new ArrayList<>();
-        store.read(
-                Journal.UPLOADS,
-                0,
-                record -> record.number() <= openedNanos() && chunks.addAll(OpenUploads.chunks(record)));
-        if (!chunks.isEmpty()) {
-            LOG.info(
-                    "deleting {} orphaned chunks that were stored without an entry before the last shutdown",
-                    chunks.size());
-        }
+    /** Queues the data that this filer stored without an entry before it last started for deletion. */
+    public void discardUploads() throws IOException {
+        Replica member = replica;
+        // Records without an owner are from the time when the founder was standalone.
+        if (!hasOldUploads
+                || !resumed.isDone()
+                || (member != null && !member.identity().isFounder())) return;
+        hasOldUploads =
+                !discardUploads((number, owner) -> number <= openedNanos && (member == null || owner.isEmpty()));
+    }
+
+    /** Queues the data that members stored without an entry before they restarted or left for deletion. */
+    public void discardAbandonedUploads() throws IOException {
+        Replica member = replica;
+        if (member == null) return;
+        // A member may have joined since the list was read, so skip all later records.
+        long listedNanos = latestNanos();
+        Set<String> members = member.quorum().members();
+        discardUploads((number, owner) -> number <= listedNanos && !owner.isEmpty() && member.hasEnded(owner, members));
+    }
+
+    @FunctionalInterface
+    private interface UploadFilter {
+        boolean isOrphaned(long number, String owner) throws IOException;
+    }
+
+    /** Returns whether all orphaned uploads were discarded. */
+    private boolean discardUploads(UploadFilter filter) throws IOException {
+        List<JournalRecord> records = new ArrayList<>();
+        store.read(Journal.UPLOADS, 0, records::add);
         StoreTransaction change = begin();
+        List<FileChunk> chunks = new ArrayList<>();
+        for (JournalRecord record : records) {
+            DataDeletion upload = OpenUploads.parse(record);
+            if (chunks.size() >= MAX_DISCARDED_UPLOADS || !filter.isOrphaned(record.number(), upload.getOwner()))
+                continue;
+            // The commit fails if the upload is completed after all.
+            if (change.isValidated()
+                    && change.record(Journal.UPLOADS, record.number()).isEmpty()) continue;
+            chunks.addAll(upload.getChunksList());
+            change.addToJournal(new StoreChange.Remove(Journal.UPLOADS, record.number(), record.number()));
+        }
+        if (change.size() == 0) return true;
+        LOG.info("deleting {} orphaned chunks that were stored without an entry before a shutdown", chunks.size());
         change.deleteData(chunks);
-        change.addToJournal(new StoreChange.Remove(Journal.UPLOADS, 1, openedNanos()));
         commit(change);
-        hasOldUploads = false;
+        return chunks.size() < MAX_DISCARDED_UPLOADS;
     }
 
     /**
@@ -320,67 +439,36 @@ public final class ChangeLog {
         // Read the uploads journal to trigger cleanup: external databases prune empty journal segments on read, and
         // nothing else reads this journal.
         store.read(Journal.UPLOADS, 0, open -> true);
-        long oldest = GroupCommit.nanos(clock.instant().minus(age));
+        long oldest = EpochNanos.of(clock.instant().minus(age));
         boolean[] isAny = new boolean[1];
         store.read(Journal.EVENTS, 0, first -> {
             isAny[0] = first.number() <= oldest;
             return false;
         });
         if (!isAny[0]) return;
-        // Truncate at the last dropped event rather than at the cutoff time, so that a caught-up peer can resume
-        // however long either filer was down.
-        long until = versions.isRecording() ? dropVersions(oldest) : oldest;
         StoreTransaction change = begin();
-        change.addToJournal(new StoreChange.Remove(Journal.EVENTS, 1, until));
-        change.putValue(DROPPED_UNTIL_KEY, ByteString.copyFromUtf8(Long.toString(until)));
+        change.addToJournal(new StoreChange.Remove(Journal.EVENTS, 1, oldest));
+        change.putValue(DROPPED_UNTIL_KEY, ByteString.copyFromUtf8(Long.toString(oldest)));
         // Advance the truncation point before deleting the events, so that no new subscription can start in the deleted
         // range.
-        droppedUntilNanos = until;
+        droppedUntilNanos = oldest;
         commit(change);
     }
 
     /**
-     * Removes the versions of paths that have not changed since the given time.
-     *
-     * @return the timestamp of the latest event up to that time
-     */
-    private long dropVersions(long until) throws IOException {
-        long[] position = new long[1];
-        List<SubscribeMetadataResponse> page = new ArrayList<>();
-        do {
-            page.clear();
-            read(position[0], event -> {
-                if (event.getTsNs() > until) return false;
-                position[0] = event.getTsNs();
-                return page.add(event) && page.size() < EVENTS_PER_PAGE;
-            });
-            commits.applyExclusively(() -> versions.outdated(page, until));
-        } while (!page.isEmpty());
-        return position[0];
-    }
-
-    /**
-     * Registers an action that runs after each entry change in a directory, before the change is acknowledged. Several
-     * servers in one process may watch the same directory.
+     * Registers an action that runs after each entry change in a directory, before the change is acknowledged. On a
+     * replica it runs in the background instead, before any later request that uses {@link #current}. Several servers
+     * in one process may watch the same directory.
      */
     public void watch(EntryPath directory, Runnable action) {
-        listeners.merge(
-                directory.toString(),
-                List.of(action),
-                (before, more) -> Stream.concat(before.stream(), more.stream()).toList());
-    }
-
-    private void publish(SubscribeMetadataResponse event) {
-        List<Runnable> old = listeners.getOrDefault(event.getDirectory(), List.of());
-        List<Runnable> now = listeners.getOrDefault(event.getEventNotification().getNewParentPath(), List.of());
-        old.forEach(Runnable::run);
-        if (now != old) now.forEach(Runnable::run);
+        watchers.add(directory, action);
     }
 
     /** Syncs the store, so that everything committed before this call survives a power loss. */
     public void sync() throws IOException {
+        // The consensus log is synced before a commit returns.
+        if (isReplicated()) return;
         if (store.supportsConcurrentSync()) {
-            requireWritable();
             store.sync();
             return;
         }
@@ -391,7 +479,7 @@ public final class ChangeLog {
 
     /** Reads the events after the given time, oldest first, until the reader returns false. */
     public void read(long afterNanos, EventReader reader) throws IOException {
-        Optional<List<SubscribeMetadataResponse>> recent = commits.recentAfter(afterNanos);
+        Optional<List<SubscribeMetadataResponse>> recent = writer.recentAfter(afterNanos);
         if (recent.isPresent()) {
             for (SubscribeMetadataResponse event : recent.get()) {
                 if (!reader.read(event)) return;
@@ -410,18 +498,13 @@ public final class ChangeLog {
         if (corruption[0] != null) throw corruption[0];
     }
 
-    /** Returns whether there are currently any events after the given time. */
-    public boolean isAnyAfter(long nanos) {
-        return commits.isAnyAfter(nanos);
-    }
-
     /**
      * Waits for new events.
      *
      * @return true as soon as there are events after {@code nanos}, or false on timeout
      */
     public boolean awaitAfter(long nanos, Duration limit) throws InterruptedException {
-        return commits.awaitAfter(nanos, limit);
+        return writer.awaitAfter(nanos, limit);
     }
 
     /** Receives events. */

@@ -32,7 +32,7 @@ public final class LaggedPosition {
     public long nanos() {
         if (ticker.since(sampledNanos).compareTo(age) >= 0) {
             position = sampledPosition;
-            sampledPosition = log.settledNanos();
+            sampledPosition = log.latestNanos();
             sampledNanos = ticker.nanos();
         }
         return position;

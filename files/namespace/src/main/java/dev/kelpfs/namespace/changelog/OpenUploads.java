@@ -11,6 +11,7 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.DataDeletion;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,26 +29,16 @@ import org.slf4j.LoggerFactory;
 final class OpenUploads {
     private static final Logger LOG = LoggerFactory.getLogger(OpenUploads.class);
 
-    /** Journal record numbers by chunk id. */
+    /** Journal record numbers of this process's uploads, by chunk id. */
     private final ConcurrentMap<FileId, Long> records = new ConcurrentHashMap<>();
 
-    /**
-     * Restores a record from a previous run.
-     *
-     * @return always true
-     */
-    boolean restore(JournalRecord record) {
-        for (FileChunk chunk : chunks(record)) ChunkIds.of(chunk).ifPresent(id -> records.put(id, record.number()));
-        return true;
-    }
-
-    /** Returns the chunks listed in a record. */
-    static List<FileChunk> chunks(JournalRecord record) {
+    /** Parses a record. A corrupt one lists no chunks. */
+    static DataDeletion parse(JournalRecord record) {
         try {
-            return DataDeletion.parseFrom(record.bytes()).getChunksList();
+            return DataDeletion.parseFrom(record.bytes());
         } catch (InvalidProtocolBufferException e) {
             LOG.error("upload record {} is corrupt; run volume.fsck to find its data", record.number(), e);
-            return List.of();
+            return DataDeletion.getDefaultInstance();
         }
     }
 
@@ -55,22 +46,29 @@ final class OpenUploads {
      * Returns the store change that registers a pending upload.
      *
      * @param number a record number that is unique in the journal
+     * @param owner the run of a group member that stores the chunk, or empty for a standalone filer
+     * @param isOwn whether that is this process
      */
-    StoreChange begin(FileId id, long number) {
-        records.put(id, number);
+    StoreChange begin(FileId id, long number, String owner, boolean isOwn) {
+        if (isOwn) records.put(id, number);
         FileChunk chunk = FileChunk.newBuilder().setFileId(id.toString()).build();
         return new StoreChange.Append(
                 Journal.UPLOADS,
                 number,
-                DataDeletion.newBuilder().addChunks(chunk).build().toByteString());
+                DataDeletion.newBuilder()
+                        .addChunks(chunk)
+                        .setOwner(owner)
+                        .build()
+                        .toByteString());
     }
 
     /**
      * Makes the transaction unregister the pending uploads whose chunks it references or queues for deletion.
      *
      * @return the file ids of those uploads, to pass to {@link #ended} after the commit
+     * @throws IOException if the group has discarded one of them, because it took this filer for lost
      */
-    Set<FileId> end(StoreTransaction transaction) {
+    Set<FileId> end(StoreTransaction transaction) throws IOException {
         if (records.isEmpty()) return Set.of();
         Set<FileId> ended = new LinkedHashSet<>();
         for (StoreChange change : transaction.changes) {
@@ -83,7 +81,13 @@ final class OpenUploads {
         for (DataDeletion deletion : transaction.unneeded) addOpen(deletion.getChunksList(), ended);
         for (FileId id : ended) {
             Long number = records.get(id);
-            if (number != null) transaction.addToJournal(new StoreChange.Remove(Journal.UPLOADS, number, number));
+            if (number == null) continue;
+            if (transaction.isValidated()
+                    && transaction.record(Journal.UPLOADS, number).isEmpty()) {
+                throw new MetadataUnavailableException(
+                        "chunk " + id + " was discarded while this filer was not a member of its group");
+            }
+            transaction.addToJournal(new StoreChange.Remove(Journal.UPLOADS, number, number));
         }
         return ended;
     }

@@ -4,8 +4,10 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.Journal;
 import dev.kelpfs.namespace.store.JournalRecord;
+import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.wire.kelp.DirectoryMove;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,10 +16,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tracks directory renames whose per-entry events and versions have not been written yet. Until they are, the rename
- * counts as the latest change to everything below both paths. Otherwise a peer could receive a moved entry with its old
- * version, and if a power loss then undid the rename here, two different states would share one version. Modified only
- * by the group commit writer; readable by any thread.
+ * Tracks directory renames whose per-entry events have not been written yet. Until they are, nothing at either path may
+ * change, or subscribers would see the events out of order. Modified only by the log's writer; readable by any thread.
  */
 public final class PendingRenames {
     private final EntryStore store;
@@ -34,13 +34,32 @@ public final class PendingRenames {
             return new Move(EntryPath.parse(move.getFrom()), EntryPath.parse(move.getTo()), isCommitted);
         }
 
-        boolean affects(EntryPath path) {
-            return path.isBelow(from) || path.isBelow(to);
+        boolean blocks(StoreChange change) {
+            return switch (change) {
+                case StoreChange.Put put -> covers(put.path());
+                case StoreChange.Delete delete -> overlaps(delete.path());
+                case StoreChange.Move move -> overlaps(move.from()) || overlaps(move.to());
+                default -> false;
+            };
+        }
+
+        private boolean covers(EntryPath path) {
+            return path.equals(from) || path.equals(to) || path.isBelow(from) || path.isBelow(to);
+        }
+
+        private boolean overlaps(EntryPath path) {
+            return covers(path) || from.isBelow(path) || to.isBelow(path);
         }
     }
 
     PendingRenames(EntryStore store) throws IOException {
         this.store = store;
+        reload();
+    }
+
+    /** Reads the pending renames from the store. */
+    void reload() throws IOException {
+        moves.clear();
         for (JournalRecord open : recorded()) committed(open.number(), DirectoryMove.parseFrom(open.bytes()));
     }
 
@@ -49,11 +68,6 @@ public final class PendingRenames {
         List<JournalRecord> open = new ArrayList<>();
         store.read(Journal.MOVES, 0, open::add);
         return open;
-    }
-
-    /** Returns whether any rename is, or may be, pending. */
-    public boolean isAny() {
-        return !moves.isEmpty();
     }
 
     /** Returns whether the given rename is, or may be, pending. */
@@ -95,21 +109,20 @@ public final class PendingRenames {
     }
 
     /** Removes a rename once all events for its contents are published. */
-    void end(long nanos) {
+    synchronized void end(long nanos) {
         moves.remove(nanos);
+        notifyAll();
     }
 
-    /**
-     * Returns the timestamp of the latest pending rename that affects a path, or 0 if there is none. Returns empty if
-     * the outcome of such a rename is unknown.
-     */
-    OptionalLong nanosOf(EntryPath path) {
-        long latest = 0;
-        for (Map.Entry<Long, Move> each : moves.entrySet()) {
-            if (!each.getValue().affects(path)) continue;
-            if (!each.getValue().isCommitted) return OptionalLong.empty();
-            latest = Math.max(latest, each.getKey());
-        }
-        return OptionalLong.of(latest);
+    /** Returns whether any of the changes must wait for a pending rename. */
+    boolean blocks(List<StoreChange> changes) {
+        return !moves.isEmpty()
+                && moves.values().stream().anyMatch(move -> changes.stream().anyMatch(move::blocks));
+    }
+
+    /** Waits until some rename ends or the timeout elapses, unless the changes are no longer blocked. */
+    @SuppressWarnings("WaitNotInLoop") // the caller retries, so an early return is harmless
+    synchronized void awaitEnd(List<StoreChange> changes, Duration timeout) throws InterruptedException {
+        if (blocks(changes)) wait(timeout.toMillis());
     }
 }

@@ -16,11 +16,9 @@ import dev.kelpfs.wire.kelp.DirectoryMove;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /**
  * An atomic group of entry changes, with their events and the data to delete afterwards. Built by a single thread, then
@@ -37,19 +35,38 @@ public final class StoreTransaction {
     final List<FileId> uploads = new ArrayList<>();
     Optional<DirectoryMove> move = Optional.empty();
     OptionalLong announcedMove = OptionalLong.empty();
-    Optional<Replicated> replicated = Optional.empty();
-    /** Lower bound (exclusive) for the timestamps of this transaction's events. */
-    long afterNanos;
 
-    final Set<EntryPath> unversioned = new HashSet<>();
-    List<FileChunk> renamedChunks = List.of();
-    List<String> renamedPaths = List.of();
+    final ReadSet reads;
+    /** The number of this attempt, starting at 1, if earlier ones ended in a {@link ConflictException}. */
+    int attempt = 1;
 
-    /** A path and its version, as replicated from another filer. */
-    record Replicated(EntryPath path, EntryVersion version) {}
+    StoreTransaction(ReadSet reads) {
+        this.reads = reads;
+        this.pending = new PendingEntries(reads);
+    }
 
-    StoreTransaction(EntryReader store) {
-        this.pending = new PendingEntries(store);
+    /** Returns a view of the store without this transaction's changes. What is read through it is validated too. */
+    public EntryReader stored() {
+        return reads;
+    }
+
+    /** Returns whether the commit validates everything that was read, because other filers may have changed it. */
+    public boolean isValidated() {
+        return reads.isTracking();
+    }
+
+    /** Reads a journal record, or returns empty if there is none with that number. */
+    public Optional<ByteString> record(Journal journal, long number) throws IOException {
+        return reads.record(journal, number);
+    }
+
+    /**
+     * Confirms the reads of a transaction that ends without a commit, so that its outcome is based on one state.
+     *
+     * @throws ConflictException if another filer has changed what it read
+     */
+    public void requireUnchanged() throws IOException {
+        if (!reads.holds()) throw new ConflictException();
     }
 
     /** Returns a view of the store as it will be after the commit, excluding moves. */
@@ -168,36 +185,6 @@ public final class StoreTransaction {
         changes.add(new StoreChange.Remove(Journal.MOVES, number, number));
     }
 
-    /** Records the paths that held these chunks before the file was renamed. */
-    public void addRenamed(List<FileChunk> chunks, List<String> paths) {
-        renamedChunks = chunks;
-        renamedPaths = paths;
-    }
-
-    /**
-     * Records the change to a path under the version assigned by the originating filer, instead of a new local version.
-     */
-    public void replicate(EntryPath path, EntryVersion version) {
-        replicated = Optional.of(new Replicated(path, version));
-        supersede(version);
-    }
-
-    /**
-     * Orders this transaction's changes after the given version, even if the clock of the filer that assigned it is
-     * ahead.
-     */
-    public void supersede(EntryVersion version) {
-        afterNanos = version.nanos();
-    }
-
-    /**
-     * Leaves the path's version unchanged, so that this change never supersedes another filer's. Used for changes that
-     * every filer makes independently, such as removing an expired file.
-     */
-    public void keepVersion(EntryPath path) {
-        unversioned.add(path);
-    }
-
     /** Sets the value of a key. An empty value removes the key. */
     public void putValue(ByteString key, ByteString value) {
         changes.add(new StoreChange.PutValue(key, value));
@@ -212,17 +199,13 @@ public final class StoreTransaction {
     /**
      * Schedules data for deletion after the commit.
      *
-     * @param path the entry that held the data; a newer state of it may still reference the data
      * @param chunks the chunks that are no longer used
      * @param kept chunks to keep even if a deleted manifest lists them, and manifests whose chunks must be kept
      */
-    public void deleteData(EntryPath path, Collection<FileChunk> chunks, Collection<FileChunk> kept) {
+    public void deleteData(Collection<FileChunk> chunks, Collection<FileChunk> kept) {
         if (chunks.isEmpty()) return;
-        unneeded.add(DataDeletion.newBuilder()
-                .setPath(path.toString())
-                .addAllChunks(chunks)
-                .addAllKept(kept)
-                .build());
+        unneeded.add(
+                DataDeletion.newBuilder().addAllChunks(chunks).addAllKept(kept).build());
     }
 
     /** Schedules the deletion of data that no entry ever referenced. */
@@ -243,7 +226,7 @@ public final class StoreTransaction {
 
     /** Returns the number of changes so far, which is used to commit large changes in batches. */
     public int size() {
-        return changes.size() + renamedPaths.size();
+        return changes.size();
     }
 
     /**

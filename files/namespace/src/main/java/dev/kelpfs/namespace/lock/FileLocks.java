@@ -32,8 +32,17 @@ public final class FileLocks {
     private final Map<Long, Long> sessions = new HashMap<>();
 
     public FileLocks(Ticker ticker) {
+        this(ticker, ticker.nanos());
+    }
+
+    /**
+     * Creates an empty lock table.
+     *
+     * @param startNanos when this filer became responsible for the locks, which starts the grace period
+     */
+    public FileLocks(Ticker ticker, long startNanos) {
         this.ticker = ticker;
-        this.startNanos = ticker.nanos();
+        this.startNanos = startNanos;
     }
 
     /** The result of a lock request. */

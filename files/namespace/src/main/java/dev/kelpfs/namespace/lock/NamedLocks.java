@@ -4,19 +4,20 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.ConflictException;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
-import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.wire.filer.Lock;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
@@ -35,28 +36,20 @@ public final class NamedLocks {
     private static final Comparator<Lock> AGE =
             Comparator.comparingLong(Lock::getGeneration).thenComparingLong(Lock::getSeq);
 
-    private final EntryStore store;
     private final ChangeLog log;
     private final InstantSource clock;
     private final RandomGenerator random;
-    /** Locks granted since startup, by name. */
+    /** The names of the locks granted here since startup, which are removed once they expire. */
     @GuardedBy("this")
-    private final Map<String, Lock> granted = new HashMap<>();
-
-    @GuardedBy("this")
-    private long generation;
+    private final Set<String> granted = new HashSet<>();
 
     @GuardedBy("this")
     private int stored;
 
-    public NamedLocks(EntryStore store, ChangeLog log, InstantSource clock, RandomGenerator random) throws IOException {
-        this.store = store;
+    public NamedLocks(ChangeLog log, InstantSource clock, RandomGenerator random) {
         this.log = log;
         this.clock = clock;
         this.random = random;
-        this.generation = store.value(GENERATION_KEY)
-                .map(value -> Long.parseLong(value.toStringUtf8()))
-                .orElse(0L);
     }
 
     /** Thrown when a lock request is rejected. Carries the lock's current owner, if any. */
@@ -82,7 +75,12 @@ public final class NamedLocks {
      */
     public synchronized Lock lock(String name, Duration time, String owner, String token)
             throws LockRejectedException, IOException {
-        Optional<Lock> held = find(name);
+        return transact(change -> grant(change, name, time, owner, token));
+    }
+
+    private synchronized Lock grant(StoreTransaction change, String name, Duration time, String owner, String token)
+            throws LockRejectedException, IOException {
+        Optional<Lock> held = find(change, name);
         if (held.isEmpty() && !token.isEmpty())
             throw new LockRejectedException("lock: non-empty token on a new lock", "");
         if (held.isPresent() && token.isEmpty()) {
@@ -96,26 +94,51 @@ public final class NamedLocks {
                 .setOwner(owner)
                 .setRenewToken(new UUID(random.nextLong(), random.nextLong()).toString())
                 .setExpiredAtNs(nowNanos() + nanos)
-                .setGeneration(held.isPresent() ? held.get().getGeneration() : generation + 1)
+                .setGeneration(held.isPresent() ? held.get().getGeneration() : generation(change) + 1)
                 .setSeq(held.isPresent() ? held.get().getSeq() + 1 : 1)
                 .build();
-        store(List.of(grant));
+        store(change, List.of(grant));
         return grant;
     }
 
     @GuardedBy("this")
-    private void store(List<Lock> grants) throws IOException {
-        StoreTransaction change = log.begin();
-        long highest = generation;
+    private void store(StoreTransaction change, List<Lock> grants) throws IOException {
+        long highest = 0;
         for (Lock grant : grants) {
             if (++stored % GRANTS_PER_SWEEP == 0) sweep(change);
             change.putValue(key(grant.getName()), grant.toByteString());
             highest = Math.max(highest, grant.getGeneration());
+            granted.add(grant.getName());
         }
-        if (highest > generation) change.putValue(GENERATION_KEY, ByteString.copyFromUtf8(Long.toString(highest)));
-        log.commit(change);
-        generation = highest;
-        grants.forEach(grant -> granted.put(grant.getName(), grant));
+        if (highest > generation(change))
+            change.putValue(GENERATION_KEY, ByteString.copyFromUtf8(Long.toString(highest)));
+    }
+
+    private static long generation(StoreTransaction change) throws IOException {
+        return change.entries()
+                .value(GENERATION_KEY)
+                .map(value -> Long.parseLong(value.toStringUtf8()))
+                .orElse(0L);
+    }
+
+    @FunctionalInterface
+    private interface Step<T, X extends Exception> {
+        T run(StoreTransaction change) throws X, IOException;
+    }
+
+    /** Runs and commits a step, repeating it if it conflicts with another filer. */
+    private <T, X extends Exception> T transact(Step<T, X> step) throws X, IOException {
+        log.awaitCurrent();
+        for (int attempt = 1; ; attempt++) {
+            StoreTransaction change = log.begin(attempt);
+            T result = step.run(change);
+            try {
+                if (change.size() > 0) log.commit(change);
+                return result;
+            } catch (ConflictException e) {
+                if (attempt == ConflictException.MAX_ATTEMPTS) throw e;
+            }
+        }
     }
 
     /**
@@ -124,11 +147,15 @@ public final class NamedLocks {
      * wins, with ties broken by renewal count. This filer's generation counter advances past every lock it takes over.
      */
     public synchronized void takeOver(Collection<Lock> locks) throws IOException {
+        transact(change -> takeOver(change, locks));
+    }
+
+    private synchronized boolean takeOver(StoreTransaction change, Collection<Lock> locks) throws IOException {
         long now = nowNanos();
         Map<String, Lock> newer = new LinkedHashMap<>();
         for (Lock lock : locks) {
             Lock known = newer.get(lock.getName());
-            Optional<Lock> held = known == null ? find(lock.getName()) : Optional.of(known);
+            Optional<Lock> held = known == null ? find(change, lock.getName()) : Optional.of(known);
             if (lock.getExpiredAtNs() <= now || (held.isPresent() && AGE.compare(lock, held.get()) <= 0)) continue;
             newer.put(
                     lock.getName(),
@@ -137,54 +164,50 @@ public final class NamedLocks {
                             .setExpiredAtNs(Math.min(lock.getExpiredAtNs(), now + MAX_LEASE.toNanos()))
                             .build());
         }
-        if (!newer.isEmpty()) store(List.copyOf(newer.values()));
+        store(change, List.copyOf(newer.values()));
+        return true;
     }
 
     /** Applies an unlock replicated from the granting filer, unless the lock has been granted again since. */
     public synchronized void released(Lock lock) throws IOException {
-        Optional<Lock> held = find(lock.getName());
-        if (held.isPresent() && AGE.compare(lock, held.get()) >= 0) remove(lock.getName());
+        transact(change -> {
+            Optional<Lock> held = find(change, lock.getName());
+            if (held.isPresent() && AGE.compare(lock, held.get()) >= 0)
+                change.putValue(key(lock.getName()), ByteString.EMPTY);
+            return true;
+        });
     }
 
     /** Releases a lock. */
     public synchronized void unlock(String name, String token) throws LockRejectedException, IOException {
-        Lock held = find(name).orElseThrow(() -> new LockRejectedException("lock not found", ""));
-        requireToken(held, token, "unlock: token mismatch");
-        remove(name);
-    }
-
-    @GuardedBy("this")
-    private void remove(String name) throws IOException {
-        StoreTransaction change = log.begin();
-        change.putValue(key(name), ByteString.EMPTY);
-        log.commit(change);
+        transact(change -> {
+            Lock held = find(change, name).orElseThrow(() -> new LockRejectedException("lock not found", ""));
+            requireToken(held, token, "unlock: token mismatch");
+            change.putValue(key(name), ByteString.EMPTY);
+            return true;
+        });
         granted.remove(name);
     }
 
     /** Returns the current owner of a lock. */
-    public synchronized Optional<String> owner(String name) throws IOException {
-        return find(name).map(Lock::getOwner);
+    public Optional<String> owner(String name) throws IOException {
+        return transact(change -> find(change, name).map(Lock::getOwner));
     }
 
-    @GuardedBy("this")
-    private Optional<Lock> find(String name) throws IOException {
-        Optional<Lock> lock = Optional.ofNullable(granted.get(name));
-        if (lock.isEmpty()) {
-            Optional<ByteString> stored = store.value(key(name));
-            if (stored.isPresent()) lock = Optional.of(Lock.parseFrom(stored.get()));
-        }
-        return lock.filter(held -> held.getExpiredAtNs() > nowNanos());
+    private Optional<Lock> find(StoreTransaction change, String name) throws IOException {
+        Optional<ByteString> value = change.entries().value(key(name));
+        if (value.isEmpty()) return Optional.empty();
+        return Optional.of(Lock.parseFrom(value.get())).filter(held -> held.getExpiredAtNs() > nowNanos());
     }
 
     /** Removes expired locks. */
     @GuardedBy("this")
-    private void sweep(StoreTransaction change) {
-        long now = nowNanos();
-        granted.values().removeIf(lock -> {
-            if (lock.getExpiredAtNs() > now) return false;
-            change.putValue(key(lock.getName()), ByteString.EMPTY);
-            return true;
-        });
+    private void sweep(StoreTransaction change) throws IOException {
+        for (String name : List.copyOf(granted)) {
+            if (find(change, name).isPresent()) continue;
+            change.putValue(key(name), ByteString.EMPTY);
+            granted.remove(name);
+        }
     }
 
     private static void requireToken(Lock held, String token, String message) throws LockRejectedException {

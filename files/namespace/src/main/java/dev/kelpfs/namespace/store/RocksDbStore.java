@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.kelpfs.disk.Disk;
+import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.entry.EntryCodec;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
@@ -17,12 +19,14 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.StampedLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Checkpoint;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
@@ -48,9 +52,13 @@ import org.rocksdb.WriteOptions;
 public final class RocksDbStore implements EntryStore {
     private static final long CLOSE_POLL_NANOS = 100_000;
 
-    private final RocksDbFiles files;
-    private final DirectoryIds ids;
-    private final EntryCache cache = new EntryCache();
+    private static final int COPY_BUFFER_BYTES = 1 << 20;
+
+    // Replaced by a restore, while the store is closed.
+    private RocksDbFiles files;
+    private DirectoryIds ids;
+    private EntryCache cache = new EntryCache();
+
     private final WriteOptions buffered = new WriteOptions();
     /** Write-locked while a directory is moved, so that no reader sees it at both paths. */
     private final StampedLock moves = new StampedLock();
@@ -276,10 +284,65 @@ public final class RocksDbStore implements EntryStore {
     @Override
     public void close() throws IOException {
         if (closed) return;
+        closeFiles();
+        buffered.close();
+    }
+
+    private void closeFiles() {
         closed = true;
         while (calls.sum() != 0) LockSupport.parkNanos(CLOSE_POLL_NANOS);
-        buffered.close();
         files.close();
+    }
+
+    /** Writes a durable, consistent copy of the store into a new directory, sharing its immutable files by hard links. */
+    public void checkpoint(Path directory) throws IOException {
+        whileOpen(() -> {
+            files.db.flushWal(true);
+            try (Checkpoint checkpoint = Checkpoint.create(files.db)) {
+                checkpoint.createCheckpoint(directory.toString());
+            }
+            return true;
+        });
+    }
+
+    /**
+     * Replaces the store's content with a copy of a checkpoint. Calls fail while the directories are swapped. A crash
+     * leaves the old content, the new content or an empty store. Must not run concurrently with a write or a close.
+     */
+    public void restore(Path checkpoint, Disk disk) throws IOException {
+        Path directory = files.directory;
+        Path incoming = directory.resolveSibling(directory.getFileName() + ".incoming");
+        Path outgoing = directory.resolveSibling(directory.getFileName() + ".outgoing");
+        disk.deleteTree(incoming);
+        disk.deleteTree(outgoing);
+        disk.createPrivateDirectory(incoming);
+        ByteBuffer buffer = ByteBuffer.allocateDirect(COPY_BUFFER_BYTES);
+        for (String name : disk.list(checkpoint)) copy(disk, checkpoint.resolve(name), incoming.resolve(name), buffer);
+        disk.syncDirectory(incoming);
+        closeFiles();
+        disk.rename(directory, outgoing);
+        disk.rename(incoming, directory);
+        disk.syncDirectory(Objects.requireNonNull(directory.toAbsolutePath().getParent()));
+        try {
+            files = RocksDbFiles.open(directory);
+            ids = new DirectoryIds(files.db, files.directories);
+        } catch (RocksDBException e) {
+            throw failure(e);
+        }
+        cache = new EntryCache();
+        closed = false;
+        disk.deleteTree(outgoing);
+    }
+
+    private static void copy(Disk disk, Path from, Path to, ByteBuffer buffer) throws IOException {
+        try (DiskFile source = disk.open(from, Disk.Open.READ);
+                DiskFile target = disk.open(to, Disk.Open.CREATE_NEW)) {
+            for (long position = 0; source.read(buffer.clear(), position) != DiskFile.END_OF_FILE; ) {
+                target.write(buffer.flip(), position);
+                position += buffer.limit();
+            }
+            target.sync();
+        }
     }
 
     private Rows open(EntryPath directory, NameRange range) throws RocksDBException {

@@ -92,8 +92,8 @@ public final class Subscription {
     }
 
     /** Returns whether the log has passed this timestamp, so that all future events will be later. */
-    private boolean isPast(long nanos) {
-        return log.latestNanos() > nanos || log.settledNanos() > nanos;
+    private boolean isPast(long nanos) throws IOException {
+        return log.hasPassed(nanos);
     }
 
     /**

@@ -37,9 +37,9 @@ class OpenUploadsTest {
         assertThat(deletions()).isEqualTo(List.of(id(2)));
 
         ChangeLog next = open();
-        next.discardUploads(Long.MAX_VALUE);
+        next.discardUploads();
         assertThat(deletions()).isEqualTo(List.of(id(2), id(3), id(4)));
-        open().discardUploads(Long.MAX_VALUE);
+        open().discardUploads();
         assertThat(deletions()).as("deleted only once").hasSize(3);
     }
 

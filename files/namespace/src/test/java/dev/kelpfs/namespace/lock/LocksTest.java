@@ -78,7 +78,7 @@ class LocksTest {
 
     private NamedLocks open() throws IOException {
         InstantSource clock = () -> Instant.ofEpochSecond(seconds.get());
-        return new NamedLocks(store, ChangeLog.open(store, clock, new Random(1)), clock, new Random());
+        return new NamedLocks(ChangeLog.open(store, clock, new Random(1)), clock, new Random());
     }
 
     @Test

@@ -3,33 +3,22 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.StoreMigration;
-import dev.kelpfs.filer.replication.MetadataCopy;
+import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
-import dev.kelpfs.wire.kelp.FollowedFiler;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The {@code weed filer.meta.backup} command. Source: docs/protocol/command-line.md, Commands. */
 public final class FilerMetaBackupCommand implements Command {
-    private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final int REPORT_SECONDS = 60;
     private static final String PARTIAL_BACKUP = "partial metadata backup";
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "address of the filer to back up"),
@@ -83,58 +72,11 @@ public final class FilerMetaBackupCommand implements Command {
 
     private static boolean follow(Invocation invocation, ToolRun tool, StoreMigration.Target target)
             throws IOException, InvalidArgumentsException {
-        ProcessContext context = invocation.context();
-        FilerAccess.await(invocation, tool, "filer").close();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage));
-                StoreMigration backup = StoreMigration.open(
-                        FilerMigrateCommand.filer(invocation),
-                        target,
-                        new StoreMigration.Environment(
-                                context.disk().get(),
-                                context.clock(),
-                                context.ticker(),
-                                context.random().get(),
-                                channels))) {
-            backup.copy().follow();
-            Thread report = Thread.ofVirtual().start(() -> report(context, tool, backup.copy()));
-            try {
-                context.signals().install(() -> {});
-                context.signals().awaitStop();
-            } finally {
-                report.interrupt();
-            }
-            return true;
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
+        try (FilerClient source = FilerAccess.await(invocation, tool, List.of(CopyCommands.filer(invocation)))) {
+            return CopyCommands.run(invocation, tool, source, target, copy -> {
+                CopyCommands.follow(invocation.context().signals(), tool, copy);
+                return true;
+            });
         }
-    }
-
-    private static void report(ProcessContext context, ToolRun tool, MetadataCopy copy) {
-        try {
-            boolean wasComplete = false;
-            for (int second = 1; ; second++) {
-                context.ticker().sleep(SECOND);
-                FollowedFiler status = copy.status();
-                boolean isComplete = status.getBehindMillis() >= 0;
-                if (isComplete && !wasComplete) tool.printMessage("initial copy complete; following changes");
-                else if (second % REPORT_SECONDS == 0) tool.printMessage(text(status));
-                wasComplete |= isComplete;
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private static String text(FollowedFiler status) {
-        String behind = status.getBehindMillis() < 0
-                ? "initial copy in progress"
-                : status.getBehindMillis() / 1000 + " s behind";
-        String waiting = status.getProblem().isEmpty() ? "" : "; waiting: " + status.getProblem();
-        return behind + ", " + status.getApplied() + " changes applied" + waiting;
     }
 }

@@ -5,35 +5,35 @@ import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.StoreMigration;
-import dev.kelpfs.filer.replication.MetadataCopy;
+import dev.kelpfs.filer.copy.MetadataCopy;
+import dev.kelpfs.filer.copy.MetadataCopy.Verdict;
+import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.shell.progress.Progress;
 import java.io.IOException;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The {@code weed filer.migrate} command. Specific to Kelp. */
 public final class FilerMigrateCommand implements Command {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+    /** Minimum time without changes before the filer is considered to have no writers. */
+    private static final Duration QUIET_PERIOD = Duration.ofSeconds(5);
 
     private static final FlagTable FLAGS = FlagTable.of(List.of(
             Flag.text("filer", "localhost:8888", "address of the running source filer"),
             Flag.text("to", "", "directory containing the filer.toml that configures the new store"),
+            Flag.toggle(
+                    "final", false, "all writers are stopped: copy the last changes, verify the new store and exit"),
             Flag.text(
                     "defaultStoreDir",
                     ".",
@@ -57,14 +57,15 @@ public final class FilerMigrateCommand implements Command {
     @Override
     public String description() {
         return """
-                Copies all metadata to the store configured by another filer.toml while following changes, compares the
-                stores, and reports when to switch. The filer stays online. If interrupted, rerun the command to resume.
+                Copies all metadata to the store configured by another filer.toml, then follows changes until stopped.
+                The filer stays online. If interrupted, rerun the command to resume.
 
-                To switch, start a filer with the new filer.toml alongside the old one. It follows the old filer, so
-                nothing is lost. Move clients to it, and stop the old filer once cluster.filers in weed shell shows
-                that both are in sync.
+                To switch, stop all clients that write to the filer, stop this command, and run it again with -final.
+                When that succeeds, stop the old filer and start one with the new filer.toml. The new filer does not
+                receive changes that the old one accepts after the verification.
 
-                Exits with 0 if the stores match, 2 if they differ, and 1 if the copy failed.""";
+                Exits with 0 only if -final verified the new store and the filer had no changes for at least 5 seconds,
+                with 2 if changes may be missing, and with 1 if the copy failed.""";
     }
 
     @Override
@@ -103,48 +104,52 @@ public final class FilerMigrateCommand implements Command {
 
     private static boolean migrate(Invocation invocation, ToolRun tool, StoreMigration.Target target)
             throws IOException, InvalidArgumentsException {
-        ProcessContext context = invocation.context();
-        // Fail fast if the filer is unreachable; the copy itself would wait indefinitely.
-        FilerAccess.connect(invocation, tool, "filer").close();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage));
-                StoreMigration migration = StoreMigration.open(
-                        filer(invocation),
-                        target,
-                        new StoreMigration.Environment(
-                                context.disk().get(),
-                                context.clock(),
-                                context.ticker(),
-                                context.random().get(),
-                                channels))) {
-            MetadataCopy copy = migration.copy();
-            try (Progress progress = invocation.progress("copying", "entries")) {
-                Thread poller = Thread.ofVirtual().start(() -> count(context, copy, progress));
-                try {
-                    copy.copy();
-                } finally {
-                    poller.interrupt();
-                }
-            }
-            context.out().println("copied " + copy.applied() + " entries; comparing");
-            MetadataCopy.Comparison comparison;
-            try (Progress _ = invocation.progress("comparing", "")) {
-                comparison = copy.compare();
-            }
-            comparison.different().forEach(directory -> context.out().println("differs: " + directory));
-            context.out()
-                    .println(
-                            comparison.different().isEmpty()
-                                    ? "all " + comparison.directories()
-                                            + " directories match. Start a filer with the new filer.toml alongside the old one, and"
-                                            + " switch clients to it"
-                                    : comparison.different().size() + " of " + comparison.directories()
-                                            + " directories differ; run the command again");
-            return comparison.different().isEmpty();
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
+        try (FilerClient source = FilerAccess.connect(invocation, tool, List.of(CopyCommands.filer(invocation)))) {
+            return CopyCommands.run(invocation, tool, source, target, copy -> {
+                catchUp(invocation, copy);
+                if (invocation.flags().isOn("final")) return verify(invocation, copy);
+                CopyCommands.follow(invocation.context().signals(), tool, copy);
+                invocation
+                        .context()
+                        .out()
+                        .println("the migration is not finished; stop all writers, then run the command with -final");
+                return false;
+            });
         }
+    }
+
+    private static void catchUp(Invocation invocation, MetadataCopy copy) throws IOException {
+        try (Progress progress = invocation.progress("copying", "entries")) {
+            Thread poller = Thread.ofVirtual().start(() -> count(invocation.context(), copy, progress));
+            try {
+                copy.catchUp();
+            } finally {
+                poller.interrupt();
+            }
+        }
+        invocation.context().out().println("copied " + copy.applied() + " entries");
+    }
+
+    private static boolean verify(Invocation invocation, MetadataCopy copy) throws IOException {
+        Verdict verdict;
+        try (Progress _ = invocation.progress("comparing", "")) {
+            verdict = copy.verify(QUIET_PERIOD);
+        }
+        PrintStream out = invocation.context().out();
+        switch (verdict) {
+            case Verdict.Equal equal ->
+                out.println(
+                        "all " + equal.directories()
+                                + " directories match. Stop the old filer before any client writes to it, then start one with the new filer.toml");
+            case Verdict.Changing _ ->
+                out.println("the filer is still being written to; stop all writers, then run the command again");
+            case Verdict.Different different -> {
+                different.directories().forEach(directory -> out.println("differs: " + directory));
+                out.println(
+                        "the stores differ; check that both machines have the same time, then run the command again");
+            }
+        }
+        return verdict instanceof Verdict.Equal;
     }
 
     private static void count(ProcessContext context, MetadataCopy copy, Progress progress) {
@@ -155,15 +160,6 @@ public final class FilerMigrateCommand implements Command {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /** Returns the value of {@code -filer}. */
-    static ServerAddress filer(Invocation invocation) throws InvalidArgumentsException {
-        try {
-            return ServerAddress.parse(invocation.flags().text("filer"));
-        } catch (IllegalArgumentException e) {
-            throw new InvalidArgumentsException("-filer: " + e.getMessage());
         }
     }
 }

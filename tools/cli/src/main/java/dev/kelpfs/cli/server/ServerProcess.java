@@ -8,6 +8,7 @@ import dev.kelpfs.cli.logging.Severity;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.filer.cluster.Cluster;
 import dev.kelpfs.http.HttpRuntime;
+import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.namespace.store.external.DatabaseInUseException;
 import dev.kelpfs.rpc.ProcessFlags;
 import dev.kelpfs.rpc.RpcRuntime;
@@ -177,11 +178,14 @@ final class ServerProcess implements AutoCloseable {
         String problem = "";
         while (true) {
             try {
+                cluster.awaitMetadata();
                 return Optional.of(
                         cluster.add(component.factory(), () -> environment).server());
             } catch (IOException failure) {
                 // While on standby, tolerate temporary database outages too.
-                if (problem.isEmpty() && !(failure instanceof DatabaseInUseException)) throw failure;
+                if (problem.isEmpty()
+                        && !(failure instanceof DatabaseInUseException
+                                || failure instanceof MetadataUnavailableException)) throw failure;
                 String reason = String.valueOf(failure.getMessage());
                 if (!reason.equals(problem))
                     LOG.warn(

@@ -8,7 +8,7 @@ import dev.kelpfs.shell.cluster.FilerReplication.Difference;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.kelp.FollowedFiler;
+import dev.kelpfs.wire.kelp.FilerGroupStatus;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,30 +17,27 @@ import java.util.List;
 public final class ClusterFilersCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("compare", "", "compare the metadata of all filers under this directory"),
-            Flag.text(
-                    "forget",
-                    "",
-                    "evict this filer, by address or signature: other filers stop waiting for it, and it cannot"
-                            + " rejoin with stale metadata"),
+            Flag.text("forget", "", "remove this filer, which is permanently gone, from its group"),
             CommandRun.FORMAT));
     private static final int MAX_DIFFERENCES = 100;
-    private static final long MILLIS_PER_SECOND = 1000;
-    /** Maximum lag at which a filer still counts as in sync. An up-to-date filer reports its position every second. */
-    private static final long MAX_LAG_MILLIS = 3 * MILLIS_PER_SECOND;
+    /** A member counts as down if the leader has not heard from it for this long. */
+    private static final long MAX_SILENT_MILLIS = 2000;
 
     /**
-     * Status of replication from one peer filer.
+     * A member of the Raft group.
      *
-     * @param behindMillis replication lag; -1 until the initial sync is complete
+     * @param role leader, follower or learner
+     * @param lagEntries the number of log entries that it lacks; -1 if unknown
      */
-    record PeerStatus(String filer, long behindMillis, long applied, String problem) {}
+    record Member(String address, String role, long lagEntries, boolean isDown) {}
 
     /**
-     * Replication status of one filer.
+     * A running filer.
      *
-     * @param error why the status request failed; empty on success
+     * @param members its group, if it is the leader; otherwise empty
+     * @param error why it cannot serve requests; empty if it can
      */
-    record Filer(String address, List<PeerStatus> follows, String error) {}
+    record Filer(String address, List<Member> members, String error) {}
 
     record Compared(String filer, String other, List<Difference> differences) {}
 
@@ -53,15 +50,14 @@ public final class ClusterFilersCommand implements ShellCommand {
 
     @Override
     public String summary() {
-        return "show replication lag between filers and compare their metadata";
+        return "show the metadata leader and its followers, and compare their metadata";
     }
 
     @Override
     public String description() {
         return """
-                Filers with separate metadata stores replicate each other's changes. Fails if a filer lags by more than
-                3 seconds, or if -compare finds a difference. Concurrent changes may show up as differences.
-                A deleted file's data is kept until all filers have seen the deletion; use -forget to evict a lost filer.
+                The filers of a group replicate their metadata with Raft. Fails if a member is down or has no leader,
+                or if -compare finds a difference. Concurrent changes may show up as differences.
                 Example: cluster.filers -compare=/""";
     }
 
@@ -102,7 +98,7 @@ public final class ClusterFilersCommand implements ShellCommand {
         else print(run, filers, compared);
         if (filers.stream()
                 .anyMatch(filer ->
-                        !filer.error().isEmpty() || filer.follows().stream().anyMatch(each -> !isInSync(each)))) {
+                        !filer.error().isEmpty() || filer.members().stream().anyMatch(Member::isDown))) {
             throw new CommandException("not all filers are in sync");
         }
         if (compared.stream().anyMatch(pair -> !pair.differences().isEmpty()))
@@ -111,53 +107,45 @@ public final class ClusterFilersCommand implements ShellCommand {
 
     private static void forget(CommandRun run, FilerReplication replication, List<Filer> filers, String evicted)
             throws CommandException, ServerCallException {
-        if (filers.isEmpty()) throw new CommandException("cannot evict " + evicted + ": no filer is available");
-        boolean isKnown = false;
-        for (Filer filer : filers) {
-            try {
-                replication.forget(ServerAddress.parse(filer.address()), evicted);
-                run.out().println(filer.address() + " evicted filer " + evicted);
-                isKnown = true;
-            } catch (ServerCallException e) {
-                // Ignore NOT_FOUND: this filer may have joined after the evicted one left, or an earlier attempt
-                // already evicted it here.
-                if (e.code() != Status.Code.NOT_FOUND) throw e;
-            }
-        }
-        try {
-            // Also remove the filer from the masters, which track it to protect its data from deletion.
-            run.session().masters().forgetFiler(evicted);
-            isKnown = true;
-        } catch (ServerCallException e) {
-            // SeaweedFS masters do not track filers.
-            if (e.code() != Status.Code.FAILED_PRECONDITION && e.code() != Status.Code.UNIMPLEMENTED) throw e;
-        }
-        if (!isKnown) throw new CommandException("unknown filer " + evicted + "; it may already have been evicted");
+        Filer leader = filers.stream()
+                .filter(filer -> !filer.members().isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new CommandException("cannot remove " + evicted + ": there is no metadata leader"));
+        replication.remove(ServerAddress.parse(leader.address()), evicted);
+        run.out().println("removed filer " + evicted + " from its group");
     }
 
     private static Filer fetchStatus(FilerReplication replication, String address) {
         try {
-            List<PeerStatus> follows = new ArrayList<>();
-            for (FollowedFiler other :
-                    replication.status(ServerAddress.parse(address)).getFollowedList()) {
-                follows.add(new PeerStatus(
-                        other.getAddress(), other.getBehindMillis(), other.getApplied(), other.getProblem()));
-            }
-            return new Filer(address, follows, "");
+            FilerGroupStatus status = replication.status(ServerAddress.parse(address));
+            boolean isLeader = !status.getLeader().isEmpty()
+                    && ServerAddress.parse(status.getLeader()).isSameServer(ServerAddress.parse(address));
+            List<Member> members = status.getMembersList().stream()
+                    .filter(_ -> isLeader)
+                    .map(member -> new Member(
+                            ServerAddress.parse(member.getAddress()).http(),
+                            member.getAddress().equals(status.getLeader())
+                                    ? "leader"
+                                    : member.getIsVoter() ? "follower" : "learner",
+                            member.getLagEntries(),
+                            member.getSilentMillis() > MAX_SILENT_MILLIS))
+                    .toList();
+            return new Filer(address, members, status.getProblem());
         } catch (ServerCallException e) {
-            return new Filer(address, List.of(), String.valueOf(e.getMessage()));
+            // A filer with an external store is not a member of a Raft group.
+            boolean isStandalone = e.code() == Status.Code.UNIMPLEMENTED;
+            return new Filer(address, List.of(), isStandalone ? "" : String.valueOf(e.getMessage()));
         }
-    }
-
-    private static boolean isInSync(PeerStatus other) {
-        return other.problem().isEmpty() && other.behindMillis() >= 0 && other.behindMillis() <= MAX_LAG_MILLIS;
     }
 
     private static void print(CommandRun run, List<Filer> filers, List<Compared> compared) {
         for (Filer filer : filers) {
             run.out().println(filer.address() + (filer.error().isEmpty() ? "" : ": " + filer.error()));
-            for (PeerStatus other : filer.follows())
-                run.out().println("  replicating from " + other.filer() + ": " + state(other));
+            for (Member member : filer.members()) {
+                run.out()
+                        .println("  " + member.role() + " " + member.address() + ": "
+                                + (member.isDown() ? "down" : member.lagEntries() + " entries behind"));
+            }
         }
         for (Compared pair : compared) {
             run.out()
@@ -169,16 +157,6 @@ public final class ClusterFilersCommand implements ShellCommand {
                                 + entries(each.otherEntries()));
             }
         }
-    }
-
-    private static String state(PeerStatus other) {
-        String state = isInSync(other)
-                ? "in sync"
-                : other.behindMillis() < 0
-                        ? "initial sync in progress"
-                        : other.behindMillis() / MILLIS_PER_SECOND + " s behind";
-        return state + ", " + other.applied() + " changes applied"
-                + (other.problem().isEmpty() ? "" : "; " + other.problem());
     }
 
     private static String entries(long count) {

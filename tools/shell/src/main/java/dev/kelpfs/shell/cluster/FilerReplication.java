@@ -6,10 +6,11 @@ import dev.kelpfs.shell.client.MasterRpc;
 import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.wire.kelp.DigestsRequest;
 import dev.kelpfs.wire.kelp.DirectoryDigest;
-import dev.kelpfs.wire.kelp.FilerReplicationGrpc;
-import dev.kelpfs.wire.kelp.ForgetFilerRequest;
-import dev.kelpfs.wire.kelp.ReplicationStatus;
-import dev.kelpfs.wire.kelp.ReplicationStatusRequest;
+import dev.kelpfs.wire.kelp.FilerDigestsGrpc;
+import dev.kelpfs.wire.kelp.FilerGroupGrpc;
+import dev.kelpfs.wire.kelp.FilerGroupStatus;
+import dev.kelpfs.wire.kelp.FilerGroupStatusRequest;
+import dev.kelpfs.wire.kelp.RemoveFilerRequest;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
@@ -29,23 +30,23 @@ final class FilerReplication {
         this.channels = channels;
     }
 
-    ReplicationStatus status(ServerAddress filer) throws ServerCallException {
+    FilerGroupStatus status(ServerAddress filer) throws ServerCallException {
         try {
-            return FilerReplicationGrpc.newBlockingStub(channels.to(filer))
+            return FilerGroupGrpc.newBlockingStub(channels.to(filer))
                     .withDeadlineAfter(MasterRpc.SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .status(ReplicationStatusRequest.getDefaultInstance());
+                    .status(FilerGroupStatusRequest.getDefaultInstance());
         } catch (StatusRuntimeException e) {
             throw ServerCallException.of("replication status request", "filer " + filer, e);
         }
     }
 
-    void forget(ServerAddress filer, String evicted) throws ServerCallException {
+    void remove(ServerAddress filer, String evicted) throws ServerCallException {
         try {
-            FilerReplicationGrpc.newBlockingStub(channels.to(filer))
+            FilerGroupGrpc.newBlockingStub(channels.to(filer))
                     .withDeadlineAfter(MasterRpc.SHORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                    .forget(ForgetFilerRequest.newBuilder().setFiler(evicted).build());
+                    .remove(RemoveFilerRequest.newBuilder().setFiler(evicted).build());
         } catch (StatusRuntimeException e) {
-            throw ServerCallException.of("evicting filer " + evicted, "filer " + filer, e);
+            throw ServerCallException.of("removing filer " + evicted, "filer " + filer, e);
         }
     }
 
@@ -116,7 +117,7 @@ final class FilerReplication {
                     DigestsRequest.newBuilder().setDirectory(directory).build();
             Context before = call.attach();
             try {
-                this.digests = FilerReplicationGrpc.newBlockingStub(channels.to(filer))
+                this.digests = FilerDigestsGrpc.newBlockingStub(channels.to(filer))
                         .withDeadlineAfter(COMPARISON_TIMEOUT_HOURS, TimeUnit.HOURS)
                         .digests(request);
             } finally {

@@ -1,10 +1,12 @@
-package dev.kelpfs.filer.replication;
+package dev.kelpfs.filer.copy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.namespace.EntryVisitor;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.TreeVisitor;
@@ -16,8 +18,17 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** Computes the directory digests used to compare the metadata of two filers. */
+/** Computes the directory digests used to compare the metadata of two stores. */
 public final class Digests {
+    /** The directory of a filer's event log files. Their changes have no events, so they are not copied or compared. */
+    static final EntryPath EVENT_FILES = EntryPath.parse("/topics/.system/log");
+
+    /** Lists a directory in byte order of the names. */
+    @FunctionalInterface
+    interface Listing {
+        void list(EntryPath directory, EntryVisitor visitor) throws IOException;
+    }
+
     /** Callback that receives each directory digest. */
     @FunctionalInterface
     public interface Receiver {
@@ -36,7 +47,7 @@ public final class Digests {
         namespace.walk(directory, new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry entry) throws IOException {
-                if (path.equals(StateStream.EVENT_FILES)) return false;
+                if (path.equals(EVENT_FILES)) return false;
                 if (EntryMode.isDirectory(entry)) receiver.accept(digest(path));
                 return true;
             }
@@ -46,20 +57,23 @@ public final class Digests {
         });
     }
 
+    private DirectoryDigest digest(EntryPath directory) throws IOException {
+        return digest(directory, (path, visitor) -> namespace.list(path, NameRange.ALL, visitor));
+    }
+
     /** Returns the digest of one directory. A missing directory is treated as empty. */
-    DirectoryDigest digest(EntryPath directory) throws IOException {
+    static DirectoryDigest digest(EntryPath directory, Listing listing) throws IOException {
         MessageDigest hash = sha256();
         long[] entries = new long[1];
         CodedOutputStream out =
                 CodedOutputStream.newInstance(new DigestOutputStream(OutputStream.nullOutputStream(), hash));
         out.useDeterministicSerialization();
-        boolean hasEventFiles = directory.equals(StateStream.EVENT_FILES.parent());
-        namespace.list(directory, NameRange.ALL, entry -> {
-            // Event files are not replicated.
-            if (hasEventFiles && entry.getName().equals(StateStream.EVENT_FILES.name())) return true;
+        boolean hasEventFiles = directory.equals(EVENT_FILES.parent());
+        listing.list(directory, entry -> {
+            if (hasEventFiles && entry.getName().equals(EVENT_FILES.name())) return true;
             entries[0]++;
             out.writeStringNoTag(entry.getName());
-            out.writeMessageNoTag(entry);
+            out.writeMessageNoTag(ChunkIds.toNumeric(entry));
             return true;
         });
         out.flush();

@@ -1,0 +1,91 @@
+package dev.kelpfs.cli.server;
+
+import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.ProcessContext;
+import dev.kelpfs.cli.command.Signals;
+import dev.kelpfs.cli.tool.ClusterAccess;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.config.ConfigurationException;
+import dev.kelpfs.filer.StoreMigration;
+import dev.kelpfs.filer.copy.MetadataCopy;
+import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.rpc.RpcRuntime;
+import java.io.IOException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** Runs the metadata copy of {@code filer.migrate} and {@code filer.meta.backup}. */
+final class CopyCommands {
+    /** What a command does with the copy. */
+    @FunctionalInterface
+    interface Work {
+        boolean run(MetadataCopy copy) throws IOException;
+    }
+
+    private CopyCommands() {}
+
+    /** Returns the value of {@code -filer}. */
+    static ServerAddress filer(Invocation invocation) throws InvalidArgumentsException {
+        try {
+            return ServerAddress.parse(invocation.flags().text("filer"));
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentsException("-filer: " + e.getMessage());
+        }
+    }
+
+    /** Opens the target store, and returns the result of the work once the store is closed. */
+    static boolean run(Invocation invocation, ToolRun tool, FilerClient source, StoreMigration.Target target, Work work)
+            throws IOException, InvalidArgumentsException {
+        ProcessContext context = invocation.context();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime runtime = RpcRuntime.start(1, threads);
+                RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage));
+                StoreMigration migration = StoreMigration.open(
+                        source,
+                        channels.to(filer(invocation)),
+                        target,
+                        new StoreMigration.Environment(
+                                context.disk().get(),
+                                context.clock(),
+                                context.ticker(),
+                                context.random().get()))) {
+            return work.run(migration.copy());
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Follows the filer until the process is told to stop. */
+    static void follow(Signals signals, ToolRun tool, MetadataCopy copy) throws IOException {
+        signals.install(() -> {});
+        Thread follower = Thread.currentThread();
+        Thread watcher = Thread.ofVirtual().start(() -> {
+            try {
+                signals.awaitStop();
+                copy.stop();
+                follower.interrupt();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        try {
+            copy.follow(tool::printMessage);
+        } finally {
+            watcher.interrupt();
+            awaitEnd(watcher);
+        }
+    }
+
+    /** Waits for the watcher and clears its interrupt, which would otherwise abort closing the store. */
+    private static void awaitEnd(Thread watcher) {
+        try {
+            watcher.join();
+        } catch (InterruptedException _) {
+            awaitEnd(watcher);
+        }
+        Thread.interrupted();
+    }
+}
