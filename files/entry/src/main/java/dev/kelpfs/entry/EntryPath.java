@@ -24,6 +24,18 @@ public final class EntryPath implements Comparable<EntryPath> {
      * @throws EntryPathException if the path is invalid; the message gives the reason
      */
     public static EntryPath parse(String text) {
+        return parse(text, MAX_BYTES);
+    }
+
+    /**
+     * Like {@link #parse}, but for the path of an existing entry, which exceeds {@link #MAX_BYTES} if one of its
+     * ancestors was renamed to a longer path.
+     */
+    public static EntryPath parseStored(String text) {
+        return parse(text, Integer.MAX_VALUE);
+    }
+
+    private static EntryPath parse(String text, int maxBytes) {
         if (text.isEmpty() || text.charAt(0) != '/')
             throw new EntryPathException("path must start with a slash, got \"" + text + "\"");
         int end = text.length() > 1 && text.endsWith("/") ? text.length() - 1 : text.length();
@@ -35,7 +47,7 @@ public final class EntryPath implements Comparable<EntryPath> {
             bytes += 1 + checkedBytes(text, from, to);
             from = to + 1;
         }
-        if (bytes > MAX_BYTES)
+        if (bytes > maxBytes)
             throw EntryPathException.tooLong("path must be at most " + MAX_BYTES + " bytes, got " + bytes);
         return new EntryPath(end == text.length() ? text : text.substring(0, end));
     }

@@ -165,7 +165,19 @@ public final class Transaction {
 
     /** Looks up and locks an entry. */
     public Optional<Entry> find(String path) throws FilerException {
-        send(TransactionRequest.newBuilder().setFind(path));
+        return lookUp(TransactionRequest.newBuilder().setFind(path));
+    }
+
+    /**
+     * Looks up an entry without locking it and without this transaction's changes. The transaction is repeated if the
+     * entry changes through another filer before the commit.
+     */
+    public Optional<Entry> peek(String path) throws FilerException {
+        return lookUp(TransactionRequest.newBuilder().setPeek(path));
+    }
+
+    private Optional<Entry> lookUp(TransactionRequest.Builder request) throws FilerException {
+        send(request);
         PlacedEntry found = await(ResponseCase.FOUND).getFound();
         return found.hasEntry() ? Optional.of(found.getEntry()) : Optional.empty();
     }

@@ -8,6 +8,7 @@ import dev.kelpfs.client.NewFile;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.wire.kelp.AssignedData;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -39,11 +40,12 @@ final class VolumeChunkStore implements ChunkStore {
         List<Location> servers = client.locate(volume);
         if (servers.isEmpty()) throw new IOException("no server has volume " + volume);
         // Keys are unique cluster-wide, so a key assigned for another volume is also unused in this one.
-        FileId free = FileId.parse(filer.assign(path, placement).getPlace().getFileId());
+        AssignedData assigned = filer.assign(path, placement);
+        FileId free = FileId.parse(assigned.getPlace().getFileId());
         FileId id = new FileId(volume, free.key(), free.cookie());
         NewFile file = NewFile.of(chunk.bytes());
         if (chunk.gzipped()) file = file.gzipped();
-        if (chunk.synced()) file = file.synced();
+        if (chunk.synced() || assigned.getSynced()) file = file.synced();
         client.upload(new Assignment(id, 0, 1, servers, "", placement), file);
         return id;
     }

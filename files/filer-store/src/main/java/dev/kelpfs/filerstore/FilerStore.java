@@ -84,6 +84,16 @@ public interface FilerStore extends AutoCloseable {
         return false;
     }
 
+    /**
+     * Checks whether the database is configured to keep acknowledged writes across a power loss. Called once at startup.
+     *
+     * @return the offending setting and the value it needs, for a warning; empty if there is none, or if the settings
+     *     cannot be read
+     */
+    default Optional<String> durabilityProblem() {
+        return Optional.empty();
+    }
+
     /** Makes all earlier writes durable, to the extent that the database can guarantee it. */
     void sync() throws IOException;
 

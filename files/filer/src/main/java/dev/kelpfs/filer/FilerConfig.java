@@ -1,9 +1,11 @@
 package dev.kelpfs.filer;
 
+import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.http.HttpSettings;
 import dev.kelpfs.namespace.rules.DefaultPlacement;
+import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.external.DatabaseConfig;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.serving.Listeners;
@@ -12,6 +14,7 @@ import dev.kelpfs.serving.ServerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * Filer settings.
@@ -24,6 +27,8 @@ import java.util.Optional;
  * @param placement default placement for data when no rule or parameter applies
  * @param http HTTP settings, some of which are also reported to gRPC clients
  * @param remoteEndpoints which remote storage endpoints may be accessed
+ * @param durability when changes are acknowledged, for all protocols and gateways
+ * @param storeDecorator wraps the opened store, for example to inject faults, since no store uses the injected disk
  */
 public record FilerConfig(
         ServerSettings server,
@@ -34,7 +39,9 @@ public record FilerConfig(
         EntryPath buckets,
         DefaultPlacement placement,
         HttpSettings http,
-        EndpointPolicy remoteEndpoints) {
+        EndpointPolicy remoteEndpoints,
+        Durability durability,
+        UnaryOperator<EntryStore> storeDecorator) {
     public FilerConfig {
         masters = List.copyOf(masters);
         if (masters.isEmpty())
@@ -61,13 +68,25 @@ public record FilerConfig(
                 EntryPath.parse("/buckets"),
                 DefaultPlacement.NONE,
                 HttpSettings.DEFAULT,
-                EndpointPolicy.CONFIGURED);
+                EndpointPolicy.CONFIGURED,
+                Durability.DURABLE,
+                UnaryOperator.identity());
     }
 
     /** Returns a copy with different signing keys and white list. */
     public FilerConfig withSecurity(SecuritySettings value) {
         return new FilerConfig(
-                server.withSecurity(value), masters, store, database, group, buckets, placement, http, remoteEndpoints);
+                server.withSecurity(value),
+                masters,
+                store,
+                database,
+                group,
+                buckets,
+                placement,
+                http,
+                remoteEndpoints,
+                durability,
+                storeDecorator);
     }
 
     public FilerConfig withListeners(Listeners value) {
@@ -80,27 +99,84 @@ public record FilerConfig(
                 buckets,
                 placement,
                 http,
-                remoteEndpoints);
+                remoteEndpoints,
+                durability,
+                storeDecorator);
     }
 
     /** Returns a copy with different HTTP settings. */
     public FilerConfig withHttp(HttpSettings value) {
-        return new FilerConfig(server, masters, store, database, group, buckets, placement, value, remoteEndpoints);
+        return new FilerConfig(
+                server,
+                masters,
+                store,
+                database,
+                group,
+                buckets,
+                placement,
+                value,
+                remoteEndpoints,
+                durability,
+                storeDecorator);
     }
 
     /** Returns a copy with a different filer group. */
     public FilerConfig withGroup(String name) {
-        return new FilerConfig(server, masters, store, database, name, buckets, placement, http, remoteEndpoints);
+        return new FilerConfig(
+                server,
+                masters,
+                store,
+                database,
+                name,
+                buckets,
+                placement,
+                http,
+                remoteEndpoints,
+                durability,
+                storeDecorator);
     }
 
     /** Returns a copy with a different remote storage endpoint policy. */
     public FilerConfig withRemoteEndpoints(EndpointPolicy allowed) {
-        return new FilerConfig(server, masters, store, database, group, buckets, placement, http, allowed);
+        return new FilerConfig(
+                server, masters, store, database, group, buckets, placement, http, allowed, durability, storeDecorator);
+    }
+
+    /** Returns a copy with a different durability. */
+    public FilerConfig withDurability(Durability value) {
+        return new FilerConfig(
+                server,
+                masters,
+                store,
+                database,
+                group,
+                buckets,
+                placement,
+                http,
+                remoteEndpoints,
+                value,
+                storeDecorator);
+    }
+
+    /** Returns a copy that wraps the opened store. */
+    public FilerConfig withStoreDecorator(UnaryOperator<EntryStore> value) {
+        return new FilerConfig(
+                server, masters, store, database, group, buckets, placement, http, remoteEndpoints, durability, value);
     }
 
     /** Returns a copy that stores metadata in an external database. */
     public FilerConfig withDatabase(DatabaseConfig choice) {
         return new FilerConfig(
-                server, masters, store, Optional.of(choice), group, buckets, placement, http, remoteEndpoints);
+                server,
+                masters,
+                store,
+                Optional.of(choice),
+                group,
+                buckets,
+                placement,
+                http,
+                remoteEndpoints,
+                durability,
+                storeDecorator);
     }
 }

@@ -86,6 +86,8 @@ public final class FilerKeys {
                         http.readOnlyPort(),
                         http.resumable(),
                         http.transfers()),
-                config.remoteEndpoints());
+                config.remoteEndpoints(),
+                config.durability(),
+                config.storeDecorator());
     }
 }

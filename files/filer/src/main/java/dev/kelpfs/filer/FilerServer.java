@@ -35,6 +35,7 @@ import dev.kelpfs.filesystem.data.LocalVolumes;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.data.PeerVolumes;
 import dev.kelpfs.filesystem.data.RecordedChunkStore;
+import dev.kelpfs.filesystem.data.SyncingStore;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
 import dev.kelpfs.http.client.PeerClient;
 import dev.kelpfs.namespace.BucketPaths;
@@ -114,7 +115,8 @@ public final class FilerServer {
                         .withTls(server.clientTls()),
                 id -> server.access().volumeReads().sign(id.toString())));
         client.follow();
-        EntryStore store = server.addComponent(EntryStoreFactory.open(
+        Optional<LocalVolumes> local = volumes.flatMap(LocalVolumes::of);
+        EntryStore opened = EntryStoreFactory.open(
                 config.store(),
                 config.database(),
                 environment.disk(),
@@ -123,7 +125,9 @@ public final class FilerServer {
                         Optional.of(server.address()),
                         environment.ticker(),
                         environment.random(),
-                        environment.fatal())));
+                        environment.fatal()));
+        SyncingStore store = server.addComponent(SyncingStore.open(
+                config.storeDecorator().apply(opened), config.durability(), local, environment.ticker()));
         ChangeLog log = ChangeLog.open(store, environment.clock(), environment.random());
         server.addComponent(new PeriodicTask(
                         "change log retention",
@@ -137,10 +141,9 @@ public final class FilerServer {
         PathRulesFile rules = new PathRulesFile();
         KelpClient members = server.addComponent(KelpClient.connect(
                 ClientOptions.of(config.masters()).withSingleAttempt().withTls(server.clientTls())));
-        Optional<FilerGroup> group = store instanceof RocksDbStore replicable
+        Optional<FilerGroup> group = opened instanceof RocksDbStore replicable
                 ? Optional.of(server.addComponent(openGroup(config, server, replicable, log, members)))
                 : Optional.empty();
-        Optional<LocalVolumes> local = volumes.flatMap(LocalVolumes::of);
         FileIdLeases leases =
                 server.addComponent(new FileIdLeases(client, log, environment.ticker(), environment.random()));
         PeerClient connections = server.addComponent(new PeerClient(
@@ -153,7 +156,8 @@ public final class FilerServer {
                 local,
                 new PeerVolumes(client, connections, server.access(), environment.ticker()),
                 leases,
-                log);
+                log,
+                store);
         PathPlacement placement = new PathPlacement(rules, buckets::of, config.placement());
         Namespace namespace = server.addComponent(Namespace.open(
                 store,

@@ -12,6 +12,7 @@ import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.filer.cluster.Cluster;
 import dev.kelpfs.filer.cluster.ClusterBuilder;
 import dev.kelpfs.filer.cluster.ClusterRuntime;
+import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.http.HttpRuntime;
@@ -87,7 +88,12 @@ public final class FilerCluster implements AutoCloseable {
      * @param changes customizes the default configuration
      */
     public Server filer(String name, UnaryOperator<FilerConfig> changes) throws IOException {
-        return cluster.add(factory(name, changes), runtime::environment).server();
+        return restartableFiler(name, changes).server();
+    }
+
+    /** Like {@link #filer}, but the filer can be stopped and started again on the same ports. */
+    public Member restartableFiler(String name, UnaryOperator<FilerConfig> changes) throws IOException {
+        return cluster.add(factory(name, changes), runtime::environment);
     }
 
     /** Like {@link #filer}, but the filer reaches the volume server over HTTP, as a standalone filer process does. */

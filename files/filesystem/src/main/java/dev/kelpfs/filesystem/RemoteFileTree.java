@@ -38,7 +38,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
 
     private final FilerClient filer;
     private final EntryPath buckets;
-    /** The calling thread's transaction. Its listings go through it, because other filers do not see its locks. */
+    /** The calling thread's transaction. Its reads go through it, because other filers do not see its locks. */
     private final ScopedValue<Transaction> running = ScopedValue.newInstance();
 
     private final List<ServerAddress> masters;
@@ -108,7 +108,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
 
     @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
-        return filer.find(path.toString());
+        return running.isBound() ? running.get().peek(path.toString()) : filer.find(path.toString());
     }
 
     @Override

@@ -206,7 +206,7 @@ final class RenameEventPublisher implements AutoCloseable {
             transaction = log.begin();
             events = 0;
             if (move.getAnnounced().isEmpty()) TreeWalk.below(to, entries, this);
-            else TreeWalk.resume(to, EntryPath.parse(move.getAnnounced()), entries, this);
+            else TreeWalk.resume(to, EntryPath.parseStored(move.getAnnounced()), entries, this);
             store.settle(to);
             transaction.announced(number);
             commit();

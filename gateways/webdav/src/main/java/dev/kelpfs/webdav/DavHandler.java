@@ -38,7 +38,7 @@ final class DavHandler implements BlockingHandler {
     }
 
     @Override
-    public Response handle(Request request) throws IOException, InterruptedException {
+    public Response handle(Request request) throws Exception {
         String name = request.method().name();
         // OPTIONS needs no authentication: Windows queries the server's compliance class before it prompts for a
         // password.
@@ -47,10 +47,12 @@ final class DavHandler implements BlockingHandler {
         if (method == null)
             return Response.error(405, "method " + name + " is not allowed; see the Allow header")
                     .header("Allow", allowed());
-        Logins.Login login = logins.of(request);
-        if (login.rejection().isPresent()) return login.rejection().get();
         try {
-            return method.handle(call(request, login.caller().orElseThrow()));
+            return tree.files().current(() -> {
+                Logins.Login login = logins.of(request);
+                if (login.rejection().isPresent()) return login.rejection().get();
+                return method.handle(call(request, login.caller().orElseThrow()));
+            });
         } catch (FilerException e) {
             throw toHttpException(e);
         } catch (KelpException e) {

@@ -2,6 +2,7 @@ package dev.kelpfs.cluster;
 
 import static dev.kelpfs.filer.cluster.ClusterBuilder.LOOPBACK;
 
+import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filer.cluster.Cluster;
@@ -53,7 +54,10 @@ final class LocalCluster implements AutoCloseable {
                 .add(
                         ClusterBuilder.volumeServer(directory, config -> config.withMaxVolumes(MAX_VOLUMES)),
                         () -> runtime.environment(disk))
-                .add(ClusterBuilder.filer(directory, config -> FilerConfig.inMemory(config.server(), config.masters())))
+                .add(ClusterBuilder.filer(
+                        directory,
+                        config -> FilerConfig.inMemory(config.server(), config.masters())
+                                .withDurability(Durability.RELAXED)))
                 .add(context -> S3Server.start(s3, context.files(), context.environment())
                         .server())
                 .start();

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -56,6 +57,7 @@ final class CheckpointStateMachine extends BaseStateMachine {
     /** Futures that complete once the entry at their index is applied. */
     private final ConcurrentNavigableMap<Long, CompletableFuture<Void>> waiting = new ConcurrentSkipListMap<>();
 
+    private volatile BooleanSupplier isSendingSnapshot = () -> false;
     private volatile Path directory = Path.of("");
     private volatile @Nullable SnapshotInfo latestSnapshot;
 
@@ -67,6 +69,18 @@ final class CheckpointStateMachine extends BaseStateMachine {
         this.disk = disk;
         this.onLeaderChange = onLeaderChange;
         this.onFailure = onFailure;
+    }
+
+    /** Postpones new snapshots while the condition holds. */
+    void keepSnapshotWhile(BooleanSupplier condition) {
+        isSendingSnapshot = condition;
+    }
+
+    /** Applies a log entry unless the state already has it. */
+    static void apply(LogEntryProto entry, DurableState state) throws IOException {
+        ByteBuffer data = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
+        if (data.hasRemaining() && entry.getIndex() > state.appliedIndex())
+            state.apply(entry.getIndex(), data.getLong(), UnsafeByteOperations.unsafeWrap(data.slice()));
     }
 
     /** Returns the log entry for a command. */
@@ -170,13 +184,11 @@ final class CheckpointStateMachine extends BaseStateMachine {
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
-        ByteBuffer data = entry.getStateMachineLogEntry().getLogData().asReadOnlyByteBuffer();
         lock.lock();
         try {
             if (hasFailed) throw new IOException("an earlier entry could not be applied");
             // After a restart the library replays from the last snapshot, but the state has usually advanced since.
-            if (data.hasRemaining() && entry.getIndex() > state.appliedIndex())
-                state.apply(entry.getIndex(), data.getLong(), UnsafeByteOperations.unsafeWrap(data.slice()));
+            apply(entry, state);
             updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
         } catch (IOException | RuntimeException e) {
             if (!hasFailed) onFailure.accept("failed to apply log entry " + entry.getIndex() + ": " + e);
@@ -229,7 +241,9 @@ final class CheckpointStateMachine extends BaseStateMachine {
             if (hasFailed || last == null || last.getIndex() < 0 || getLifeCycleState() != LifeCycle.State.RUNNING)
                 return NO_SNAPSHOT;
             SnapshotInfo before = latestSnapshot;
-            if (before != null && before.getIndex() == last.getIndex()) return last.getIndex();
+            // A transfer that outlasted its snapshot, or the log entries after it, would have to start over.
+            if (before != null && (before.getIndex() == last.getIndex() || isSendingSnapshot.getAsBoolean()))
+                return before.getIndex();
             // The last entries may not be commands. Record their index, or a restart would restore this snapshot.
             if (state.appliedIndex() < last.getIndex()) state.apply(last.getIndex(), 0, ByteString.EMPTY);
             Path unfinished = directory.resolve("unfinished");

@@ -49,6 +49,7 @@ final class GrpcTransport implements RaftServerRpc {
      * @param lease notified when followers respond
      * @param tolerance notified of calls to followers and of incoming messages
      * @param hints notified of incoming entries
+     * @param onSnapshotChunk called before each part of a snapshot is sent
      * @param heartbeat the maximum interval between a leader's calls to a follower
      */
     record Wiring(
@@ -57,6 +58,7 @@ final class GrpcTransport implements RaftServerRpc {
             LeadershipLease<RaftPeerId> lease,
             SilenceTolerance tolerance,
             CommitHints hints,
+            Runnable onSnapshotChunk,
             Duration callTimeout,
             Duration heartbeat) {}
 
@@ -68,7 +70,8 @@ final class GrpcTransport implements RaftServerRpc {
 
     @Override
     public void start() {
-        wiring.service.open(wiring.hints.watching(server, wiring.tolerance.watching(server)));
+        wiring.service.open(
+                new AddresseeCheck(server.getId(), wiring.hints.watching(server, wiring.tolerance.watching(server))));
     }
 
     @Override
@@ -125,6 +128,7 @@ final class GrpcTransport implements RaftServerRpc {
 
     @Override
     public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
+        wiring.onSnapshotChunk.run();
         return InstallSnapshotReplyProto.parseFrom(call(
                 request.getServerRequest().getReplyId(),
                 RaftMessages.of(RaftMessageKind.INSTALL_SNAPSHOT, request),

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -54,6 +55,9 @@ final class RaftReplica<S extends StateMachine> {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration FAST_POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration FAST_POLL_TIME = Duration.ofSeconds(2);
+    /** The longest pause within the transfer of a snapshot. */
+    private static final Duration SNAPSHOT_PAUSE = Duration.ofSeconds(30);
+
     private static final Duration TRANSFER_TIMEOUT = Duration.ofMillis(1500);
 
     static {
@@ -99,6 +103,9 @@ final class RaftReplica<S extends StateMachine> {
     /** The leadership last published to listeners. Written only while holding {@link #listeners}. */
     private volatile Leadership leadership = new Leadership.Following(0, Optional.empty());
 
+    /** When the last part of a snapshot was sent. */
+    private volatile OptionalLong snapshotSentNanos = OptionalLong.empty();
+
     private record LostLeader(LeaderProbe.WatchedLeader leader, long sinceNanos) {}
 
     /** Creates a state machine. */
@@ -143,6 +150,7 @@ final class RaftReplica<S extends StateMachine> {
                 lease,
                 tolerance,
                 hints,
+                () -> snapshotSentNanos = OptionalLong.of(ticker.nanos()),
                 settings.election().max().plus(settings.election().max()),
                 settings.election().heartbeat());
         this.server = RaftServer.newBuilder()
@@ -243,6 +251,12 @@ final class RaftReplica<S extends StateMachine> {
         } else {
             result.complete(reply.getMessage());
         }
+    }
+
+    /** Returns whether a snapshot is probably being sent to a follower. */
+    boolean isSendingSnapshot() {
+        OptionalLong sent = snapshotSentNanos;
+        return sent.isPresent() && ticker.since(sent.getAsLong()).compareTo(SNAPSHOT_PAUSE) < 0;
     }
 
     S state() {

@@ -81,6 +81,7 @@ public final class ReplicatedLog implements AutoCloseable {
     private ReplicatedLog(RaftReplica<CheckpointStateMachine> replica, Environment environment) {
         this.replica = replica;
         this.environment = environment;
+        replica.state().keepSnapshotWhile(replica::isSendingSnapshot);
         this.calls = new ReplicaCalls(replica, environment.channels, environment.clock);
     }
 

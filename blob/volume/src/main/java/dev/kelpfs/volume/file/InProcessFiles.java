@@ -7,12 +7,14 @@ import dev.kelpfs.content.upload.UploadBuffers;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.Ttl;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.serving.RequestKind;
 import dev.kelpfs.storage.Store;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.volume.AppendResult;
@@ -132,6 +134,33 @@ public final class InProcessFiles {
         // peers.
         AppendResult stored = appender.appendPreferInline(volume, id, record, Durability.PROCESS_DEATH);
         replicas.sendAndWait(volume, id, replicaWrite(file, record), stored, peers);
+    }
+
+    /**
+     * Makes all files in a local volume durable. Does nothing if the volume is not mounted, because unmounting syncs it.
+     *
+     * @throws IOException if the sync failed, after which the volume is read-only
+     */
+    public void sync(VolumeId id) throws IOException {
+        Optional<Volume> volume = store.volume(id);
+        try {
+            if (volume.isPresent()) volume.get().sync();
+        } catch (IOException e) {
+            if (store.volume(id).equals(volume)) throw e;
+        }
+    }
+
+    /** Returns whether the file's volume is mounted but has no intact record of it, live or deleted. Reads the record. */
+    public boolean hasLost(FileId id) throws IOException {
+        Optional<Volume> volume = store.volume(id.volume());
+        if (volume.isEmpty()) return false;
+        FindResult found = volume.get().findIncludingDeleted(id.key());
+        if (!(found instanceof FindResult.Hit(var needle))) return !(found instanceof FindResult.Unmounted);
+        try (needle) {
+            return !needle.verify().hasCookie(id.cookie());
+        } catch (CorruptRecordException e) {
+            return true;
+        }
     }
 
     private static ReplicaWrite replicaWrite(NewFile file, NeedleDraft record) {

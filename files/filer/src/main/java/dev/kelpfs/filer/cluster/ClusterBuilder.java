@@ -1,5 +1,6 @@
 package dev.kelpfs.filer.cluster;
 
+import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.master.MasterConfig;
@@ -75,10 +76,12 @@ public final class ClusterBuilder {
                 .start(context);
     }
 
-    /** Returns a filer that registers with the cluster's master and stores its metadata in the directory. */
+    /** Returns a filer that registers with the cluster's master and stores its metadata in the directory, with relaxed durability. */
     public static ServerFactory filer(Path directory, UnaryOperator<FilerConfig> customizer) {
         return context -> ServerFactory.filer(
-                        customizer.apply(FilerConfig.of(LOOPBACK, masters(context), directory)), () -> {})
+                        customizer.apply(FilerConfig.of(LOOPBACK, masters(context), directory)
+                                .withDurability(Durability.RELAXED)),
+                        () -> {})
                 .start(context);
     }
 

@@ -146,7 +146,7 @@ public final class FilerGroup implements AutoCloseable {
         return group;
     }
 
-    private static Replica.Identity identity(FilerMembership membership) {
+    static Replica.Identity identity(FilerMembership membership) {
         return new Replica.Identity(
                 membership.getStore(),
                 membership.getMember().getIncarnation(),
@@ -322,6 +322,7 @@ public final class FilerGroup implements AutoCloseable {
                     .setStore(group.getStore())
                     .setRaftGroup(group.getRaftGroup())
                     .setEpoch(group.getEpoch()));
+            waitingNanos = ticker.nanos();
             return Optional.empty();
         }
         reportWaiting("this filer is waiting to join " + others + ", which have the metadata of its group. If they are"

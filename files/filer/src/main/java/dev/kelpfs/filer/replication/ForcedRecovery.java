@@ -27,21 +27,21 @@ public final class ForcedRecovery implements AutoCloseable {
     private final MembershipFile file;
     private final GroupRecords records;
     private final OtherFilers filers;
-    private final int signature;
+    private final ChangeLog log;
 
     private ForcedRecovery(
-            RocksDbStore store, MembershipFile file, GroupRecords records, OtherFilers filers, int signature) {
+            RocksDbStore store, MembershipFile file, GroupRecords records, OtherFilers filers, ChangeLog log) {
         this.store = store;
         this.file = file;
         this.records = records;
         this.filers = filers;
-        this.signature = signature;
+        this.log = log;
     }
 
     /**
      * What a recovery would do.
      *
-     * @param lastChange the time of the store's latest event; later changes are lost
+     * @param lastChange the time of the store's latest event; later changes are lost unless its Raft log has them
      * @param fenced the filers that the masters list for the group; none of them can serve its old store again
      * @param leader a running metadata leader, in which case recovery is neither needed nor safe
      */
@@ -70,7 +70,7 @@ public final class ForcedRecovery implements AutoCloseable {
                     MembershipFile.beside(directory, environment.disk),
                     new GroupRecords(environment.masters, group),
                     new OtherFilers(environment.masters, environment.channels, group),
-                    ChangeLog.open(store, environment.clock, environment.random).signature());
+                    ChangeLog.open(store, environment.clock, environment.random));
         } catch (IOException | RuntimeException e) {
             store.close();
             throw e;
@@ -95,12 +95,18 @@ public final class ForcedRecovery implements AutoCloseable {
                         file.read().map(FilerMembership::getEpoch).orElse(0L))
                 + 1;
         FilerGroupRecord recovered = record.toBuilder()
-                .setStore(signature)
+                .setStore(log.signature())
                 .setEpoch(epoch)
                 .setIsReplicated(false)
                 .build();
         if (!records.replace(recovered))
             throw new IOException("the filer group changed during the recovery; nothing was changed, try again");
+        // The store is not synced with every commit, so after a power loss only the log has the latest changes.
+        Optional<FilerMembership> membership = file.read();
+        if (membership.isPresent() && Replica.isReplica(store)) {
+            RaftStore.replay(file.log(), log.replicate(FilerGroup.identity(membership.get())), store, file.disk());
+            store.sync();
+        }
         file.delete();
         Replica.detach(store);
     }

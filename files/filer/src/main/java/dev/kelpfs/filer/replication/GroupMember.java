@@ -30,6 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class GroupMember implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
+    private static final Duration ADMISSION_BACKOFF = Duration.ofSeconds(1);
 
     final FilerMembership membership;
     final ReplicatedLog log;
@@ -124,11 +125,11 @@ final class GroupMember implements AutoCloseable {
 
     /** Starts admitting a filer if this member leads. The joiner repeats its request until it is admitted. */
     void admit(MemberId joiner) {
-        if (!isLeader() || log.members().all().contains(joiner) || !changing.tryAcquire()) return;
+        if (!isLeader() || admitting(joiner).equals(log.members()) || !changing.tryAcquire()) return;
         Thread.ofVirtual().name("kelp-filer-admission").start(() -> {
             try {
                 GroupMembers before = log.members();
-                GroupMembers after = before.with(joiner);
+                GroupMembers after = admitting(joiner);
                 // Tell the masters first, so that the joiner is never mistaken for a new cluster if it loses its disk.
                 if (!reconcile(after.all())) return;
                 LOG.info("adding filer {} to the group", joiner.address().http());
@@ -137,10 +138,42 @@ final class GroupMember implements AutoCloseable {
             } catch (IOException | RuntimeException e) {
                 if (!isClosed)
                     LOG.warn("failed to add filer {}: {}", joiner.address().http(), e.getMessage());
+                pause();
             } finally {
                 changing.release();
             }
         });
+    }
+
+    /**
+     * Returns the next step toward a membership that includes the joiner. Learners that receive nothing are dropped,
+     * and join again later: a dead one would make the change fail, and after any failed change the Raft library stops
+     * sending to them for good.
+     */
+    private GroupMembers admitting(MemberId joiner) {
+        GroupMembers members = log.members();
+        for (MemberProgress progress : log.progress()) {
+            for (MemberId learner : members.learners()) {
+                if (!learner.address().equals(progress.address())) continue;
+                if (progress.entriesBehind().isEmpty() || (!learner.equals(joiner) && isDown(progress)))
+                    return members.without(learner);
+            }
+        }
+        return members.with(joiner);
+    }
+
+    private static boolean isDown(MemberProgress member) {
+        return member.silentFor()
+                .filter(time -> time.compareTo(FilerGroup.DOWN_AFTER) >= 0)
+                .isPresent();
+    }
+
+    private void pause() {
+        try {
+            ticker.sleep(ADMISSION_BACKOFF);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /**
@@ -158,10 +191,7 @@ final class GroupMember implements AutoCloseable {
                     .findFirst()
                     .orElseThrow(() -> rejection(Status.NOT_FOUND, "filer " + filer + " is not a member of the group"));
             boolean responds = log.progress().stream()
-                    .anyMatch(member -> member.address().equals(removed.address())
-                            && member.silentFor()
-                                    .map(time -> time.compareTo(FilerGroup.DOWN_AFTER) < 0)
-                                    .orElse(true));
+                    .anyMatch(member -> member.address().equals(removed.address()) && !isDown(member));
             if (responds)
                 throw rejection(Status.FAILED_PRECONDITION, "filer " + filer + " is still running; stop it first");
             log.changeMembers(before, before.without(removed));

@@ -5,6 +5,7 @@ import dev.kelpfs.consensus.raft.DurableState;
 import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.raft.RaftSettings;
 import dev.kelpfs.consensus.raft.ReplicatedLog;
+import dev.kelpfs.consensus.raft.StoredLog;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.NotCommittedException;
 import dev.kelpfs.disk.Disk;
@@ -40,6 +41,11 @@ final class RaftStore implements DurableState {
                 ReplicatedLog.open(settings, new RaftStore(replica, store, environment.disk()), environment);
         replica.connect(new LogQuorum(log));
         return log;
+    }
+
+    /** Applies the entries of a stopped member's Raft log that its store lacks, committed or not. */
+    static void replay(Path log, Replica replica, RocksDbStore store, Disk disk) throws IOException {
+        StoredLog.replay(log, new RaftStore(replica, store, disk), disk);
     }
 
     @Override

@@ -20,7 +20,6 @@ import dev.kelpfs.namespace.RenameOptions;
 import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.namespace.Written;
 import dev.kelpfs.namespace.changelog.Origin;
-import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.CreateEntryResponse;
@@ -44,7 +43,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 
 /**
  * The {@code kelp_pb.Entries} gRPC service. Handlers may block. Thread-safe.
@@ -62,7 +60,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     private final FileWriter files;
     private final EntryCalls entries;
     private final ClusterCalls cluster;
-    private final Supplier<PathRules> rules;
+
     private final WriteConditions conditions;
     private final InstantSource clock;
     private final Executor threads;
@@ -72,7 +70,6 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         this.files = files;
         this.entries = new EntryCalls(parts.namespace(), parts.log(), parts.manifestWriter(), parts.clock());
         this.cluster = new ClusterCalls(parts.client(), parts.namespace(), parts.rules(), parts.placement());
-        this.rules = parts.rules();
         this.threads = parts.threads();
         this.namespace = parts.namespace();
         this.manifestWriter = parts.manifestWriter();
@@ -117,10 +114,8 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
                 out,
                 () -> AssignedData.newBuilder()
                         .setPlace(cluster.assign(request))
-                        .setSynced(!request.getPath().isEmpty()
-                                && rules.get()
-                                        .at(EntryPath.parse(request.getPath()))
-                                        .getFsync())
+                        // The filer cannot revert an entry if data that a client stored is lost, even in relaxed mode.
+                        .setSynced(true)
                         .build());
     }
 

@@ -25,6 +25,7 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 
@@ -103,13 +104,8 @@ final class EntryTransaction {
 
     private void run(TransactionRequest request, Changes changes) throws NamespaceException, IOException {
         switch (request.getRequestCase()) {
-            case FIND -> {
-                PlacedEntry.Builder found = PlacedEntry.newBuilder().setPath(request.getFind());
-                changes.find(EntryPath.parse(request.getFind()))
-                        .map(ChunkIds::withText)
-                        .ifPresent(found::setEntry);
-                out.send(TransactionResponse.newBuilder().setFound(found).build());
-            }
+            case FIND -> sendFound(request.getFind(), changes.find(EntryPath.parse(request.getFind())));
+            case PEEK -> sendFound(request.getPeek(), namespace.find(EntryPath.parse(request.getPeek())));
             case LOOK_INTO -> {
                 boolean[] isEmpty = {true};
                 changes.list(EntryPath.parse(request.getLookInto()), NameRange.ALL, entry -> isEmpty[0] = false);
@@ -141,6 +137,12 @@ final class EntryTransaction {
             case BEGIN, COMMIT, REQUEST_NOT_SET ->
                 throw new NamespaceException(NamespaceException.Reason.INVALID, "unknown or unexpected request");
         }
+    }
+
+    private void sendFound(String path, Optional<Entry> entry) throws IOException {
+        PlacedEntry.Builder found = PlacedEntry.newBuilder().setPath(path);
+        entry.map(ChunkIds::withText).ifPresent(found::setEntry);
+        out.send(TransactionResponse.newBuilder().setFound(found).build());
     }
 
     /**

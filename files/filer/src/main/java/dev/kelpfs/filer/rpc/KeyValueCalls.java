@@ -17,8 +17,6 @@ import java.util.Optional;
 
 /** A key-value store for clients. Source: docs/protocol/filer.md, Key-value pairs. */
 final class KeyValueCalls {
-    /** Prefix of the filer's internal keys in the same store. */
-    private static final ByteString RESERVED_PREFIX = ByteString.copyFromUtf8("kelp.");
 
     private final EntryStore store;
     private final ChangeLog log;
@@ -43,9 +41,9 @@ final class KeyValueCalls {
     /** Stores a value. An empty value removes the key. */
     KvPutResponse put(KvPutRequest request) throws StatusException {
         CallCompletion.require(!request.getKey().isEmpty(), "key");
-        if (request.getKey().startsWith(RESERVED_PREFIX)) {
+        if (ChangeLog.isReservedKey(request.getKey())) {
             throw Status.INVALID_ARGUMENT
-                    .withDescription("keys starting with \"kelp.\" are reserved for the filer")
+                    .withDescription("filer.store.id and keys starting with \"kelp.\" are reserved for the filer")
                     .asException();
         }
         StoreTransaction change = log.begin();

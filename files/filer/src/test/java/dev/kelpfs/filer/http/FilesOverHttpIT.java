@@ -541,7 +541,9 @@ class FilesOverHttpIT {
                         config.buckets(),
                         config.placement(),
                         config.http(),
-                        config.remoteEndpoints()));
+                        config.remoteEndpoints(),
+                        config.durability(),
+                        config.storeDecorator()));
         assertThat(RawHttpClient.send(counted.address().http(), "GET", "/none", Map.of(), new byte[0])
                         .status())
                 .isEqualTo(404);

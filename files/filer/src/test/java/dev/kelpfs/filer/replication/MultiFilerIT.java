@@ -4,13 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.FilerCluster;
+import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.wire.filer.CreateEntryRequest;
+import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.FilerGroupGrpc;
 import dev.kelpfs.wire.kelp.FilerGroupMember;
@@ -91,6 +97,65 @@ class MultiFilerIT {
             }
         } finally {
             founder.close();
+        }
+    }
+
+    /** The leader keeps sending to the old incarnation at the same address, which the new one must ignore. */
+    @Test
+    void wipedFilerRejoinsAtItsOldAddress() throws Exception {
+        try (Server first = member("wiped-1", "wiped");
+                Server second = member("wiped-2", "wiped");
+                FilerClient one = client(first)) {
+            Member third = cluster.restartableFiler("wiped-3", config -> config.withGroup("wiped"));
+            try {
+                awaitMembers(third.server(), 3, 0);
+                store(one, "/file", "kept");
+                third.stop();
+                for (String name : RealDisk.create().list(directory.path())) {
+                    if (name.startsWith("wiped-3"))
+                        RealDisk.create().deleteTree(directory.path().resolve(name));
+                }
+                third.start();
+                awaitMembers(third.server(), 3, 0);
+                awaitMembers(second, 3, 0);
+                try (FilerClient three = client(third.server())) {
+                    assertThat(read(three, "/file")).isEqualTo("kept");
+                }
+            } finally {
+                third.stop();
+            }
+        }
+    }
+
+    /** A change that one replica cannot apply would stop all of them, again after every restart. */
+    @Test
+    void replicasApplyPathsLengthenedByRenameAndRejectReservedLinkIds() throws Exception {
+        try (Server first = member("odd-1", "odd");
+                Server second = member("odd-2", "odd");
+                FilerClient two = client(second)) {
+            awaitMembers(second, 1, 1);
+            String longName = "/" + "n".repeat(EntryPath.MAX_NAME_BYTES);
+            store(two, "/a" + longName.repeat(31) + "/" + "f".repeat(200), "deep");
+            two.rename("/a", longName);
+            cluster.calls(second)
+                    .deleteEntry(DeleteEntryRequest.newBuilder()
+                            .setDirectory("/")
+                            .setName(longName.substring(1))
+                            .setIsRecursive(true)
+                            .build());
+            assertThat(two.find(longName)).isEmpty();
+
+            Entry link = Entry.newBuilder()
+                    .setName("link")
+                    .setHardLinkId(ByteString.copyFromUtf8("kelp.replica"))
+                    .build();
+            assertThat(cluster.calls(first)
+                            .createEntry(CreateEntryRequest.newBuilder()
+                                    .setDirectory("/")
+                                    .setEntry(link)
+                                    .build())
+                            .getError())
+                    .contains("reserved");
         }
     }
 

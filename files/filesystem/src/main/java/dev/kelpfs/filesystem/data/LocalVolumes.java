@@ -6,6 +6,7 @@ import dev.kelpfs.chunks.ChunkStore;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.Location;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.Exchange;
@@ -205,6 +206,21 @@ public final class LocalVolumes {
             LOG.debug("local write of {} failed, falling back to the cluster: {}", id.id(), e.getMessage());
             return false;
         }
+    }
+
+    /** Returns the volumes as the undo log sees them. */
+    UndoLog.Volumes unsyncedData() {
+        return new UndoLog.Volumes() {
+            @Override
+            public void sync(VolumeId volume) throws IOException {
+                files.sync(volume);
+            }
+
+            @Override
+            public boolean hasLost(FileId chunk) throws IOException {
+                return files.hasLost(chunk);
+            }
+        };
     }
 
     /**

@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
  * Stores a filer's chunks. Each id is recorded in the filer's store before data is written under it, so orphaned data
  * is deleted even after a crash. An in-process volume server is called directly for the volumes it hosts. Otherwise the
  * volume's first server is tried, and the others only if that fails.
+ *
+ * <p>A chunk is synced on every replica before its id is returned. The exception is a chunk in relaxed mode whose only
+ * replica is in this process, because its loss can be detected at startup ({@link UndoLog}).
  */
 public final class RecordedChunkStore implements ChunkStore {
     private static final Logger LOG = LoggerFactory.getLogger(RecordedChunkStore.class);
@@ -32,18 +35,21 @@ public final class RecordedChunkStore implements ChunkStore {
     private final PeerVolumes peers;
     private final FileIdLeases leases;
     private final ChangeLog log;
+    private final SyncingStore metadata;
 
     public RecordedChunkStore(
             ClusterChunkStore cluster,
             Optional<LocalVolumes> local,
             PeerVolumes peers,
             FileIdLeases leases,
-            ChangeLog log) {
+            ChangeLog log,
+            SyncingStore metadata) {
         this.peers = peers;
         this.cluster = cluster;
         this.local = local;
         this.leases = leases;
         this.log = log;
+        this.metadata = metadata;
     }
 
     @Override
@@ -60,10 +66,15 @@ public final class RecordedChunkStore implements ChunkStore {
         List<FileId> unused = new ArrayList<>();
         unused.add(reserved.id());
         try {
-            boolean isStored = isLocal ? local.get().store(reserved, chunk) : peers.store(reserved, chunk);
+            StoredForm synced = new StoredForm(chunk.bytes(), chunk.gzipped(), true);
+            boolean defersSync =
+                    isLocal && reserved.servers().size() == 1 && !chunk.synced() && metadata.allowsUnsyncedData();
+            boolean isStored =
+                    isLocal ? local.get().store(reserved, defersSync ? chunk : synced) : peers.store(reserved, synced);
+            if (isStored && defersSync) metadata.addUnsynced(reserved.id());
             FileId stored = isStored
                     ? reserved.id()
-                    : putElsewhere(chunk, placement, reserved, id -> {
+                    : putElsewhere(synced, placement, reserved, id -> {
                         record(id);
                         unused.add(id);
                     });

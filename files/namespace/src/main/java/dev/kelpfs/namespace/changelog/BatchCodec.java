@@ -91,11 +91,11 @@ final class BatchCodec {
     private static StoreChange decode(MetadataChange change) throws IOException {
         return switch (change.getSubjectCase()) {
             case PATH -> {
-                EntryPath path = EntryPath.parse(change.getPath());
+                EntryPath path = EntryPath.parseStored(change.getPath());
                 if (change.hasEntry()) yield new StoreChange.Put(path, change.getEntry());
                 yield change.getMovedTo().isEmpty()
                         ? new StoreChange.Delete(path)
-                        : new StoreChange.Move(path, EntryPath.parse(change.getMovedTo()));
+                        : new StoreChange.Move(path, EntryPath.parseStored(change.getMovedTo()));
             }
             case KEY -> new StoreChange.PutValue(change.getKey(), change.getValue());
             case APPENDED ->

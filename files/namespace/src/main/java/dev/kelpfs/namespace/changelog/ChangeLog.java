@@ -45,6 +45,8 @@ public final class ChangeLog {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeLog.class);
     /** Key of the store's signature, as in SeaweedFS stores. Source: docs/protocol/filer.md, Events. */
     static final ByteString SIGNATURE_KEY = ByteString.copyFromUtf8("filer.store.id");
+    /** Prefix of the keys of Kelp's own state. */
+    private static final ByteString RESERVED_PREFIX = ByteString.copyFromUtf8("kelp.");
     /** Key of the latest dropped event's timestamp, stored in decimal. */
     private static final ByteString DROPPED_UNTIL_KEY = ByteString.copyFromUtf8("kelp.events-forgotten");
 
@@ -257,6 +259,11 @@ public final class ChangeLog {
         }
     }
 
+    /** Returns whether a key holds the filer's own state, so that clients must not set it. */
+    public static boolean isReservedKey(ByteString key) {
+        return key.startsWith(RESERVED_PREFIX) || key.equals(SIGNATURE_KEY);
+    }
+
     /** Returns the store's permanent id. All replicas of a store share it. */
     public int signature() {
         return signature;
@@ -350,8 +357,10 @@ public final class ChangeLog {
     }
 
     /** Called on every replica after a transaction is written. */
-    void applied(List<SubscribeMetadataResponse> events) {
-        watchers.schedule(events);
+    void applied(PendingCommit commit, boolean isOwn) {
+        // The committing thread may have given up waiting.
+        if (isOwn) uploads.ended(uploads.named(commit.transaction));
+        watchers.schedule(commit.events);
     }
 
     /** Called after the store's content was replaced. */

@@ -13,6 +13,7 @@ import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.DataDeletion;
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,6 +70,35 @@ final class OpenUploads {
      * @throws IOException if the group has discarded one of them, because it took this filer for lost
      */
     Set<FileId> end(StoreTransaction transaction) throws IOException {
+        Set<FileId> ended = named(transaction);
+        for (FileId id : ended) {
+            Long number = records.get(id);
+            if (number == null) continue;
+            if (transaction.isValidated()
+                    && transaction.record(Journal.UPLOADS, number).isEmpty()) {
+                // Otherwise an earlier commit has removed the record, and this filer missed that in a snapshot.
+                if (!addsReference(transaction, id)) continue;
+                throw new MetadataUnavailableException(
+                        "chunk " + id + " was discarded while this filer was not a member of its group");
+            }
+            transaction.addToJournal(new StoreChange.Remove(Journal.UPLOADS, number, number));
+        }
+        return ended;
+    }
+
+    /** Returns whether a transaction makes an entry reference a chunk that the entries it replaces did not. */
+    private boolean addsReference(StoreTransaction transaction, FileId id) {
+        Set<FileId> before = new HashSet<>();
+        Set<FileId> after = new HashSet<>();
+        for (SubscribeMetadataResponse.Builder event : transaction.events) {
+            addOpen(event.getEventNotification().getOldEntry().getChunksList(), before);
+            addOpen(event.getEventNotification().getNewEntry().getChunksList(), after);
+        }
+        return after.contains(id) && !before.contains(id);
+    }
+
+    /** Returns the pending uploads whose chunks a transaction references or queues for deletion. */
+    Set<FileId> named(StoreTransaction transaction) {
         if (records.isEmpty()) return Set.of();
         Set<FileId> ended = new LinkedHashSet<>();
         for (StoreChange change : transaction.changes) {
@@ -79,16 +109,6 @@ final class OpenUploads {
             addOpen(event.getEventNotification().getNewEntry().getChunksList(), ended);
         }
         for (DataDeletion deletion : transaction.unneeded) addOpen(deletion.getChunksList(), ended);
-        for (FileId id : ended) {
-            Long number = records.get(id);
-            if (number == null) continue;
-            if (transaction.isValidated()
-                    && transaction.record(Journal.UPLOADS, number).isEmpty()) {
-                throw new MetadataUnavailableException(
-                        "chunk " + id + " was discarded while this filer was not a member of its group");
-            }
-            transaction.addToJournal(new StoreChange.Remove(Journal.UPLOADS, number, number));
-        }
         return ended;
     }
 

@@ -74,7 +74,7 @@ final class ReadSet implements EntryReader {
 
     private static ByteString repeat(EntryStore store, Observation observed) throws IOException {
         return switch (observed.getSubjectCase()) {
-            case PATH -> ofEntry(store.find(EntryPath.parse(observed.getPath())));
+            case PATH -> ofEntry(store.find(EntryPath.parseStored(observed.getPath())));
             case KEY -> ofBytes(store.value(observed.getKey()));
             case RECORD ->
                 ofBytes(read(
@@ -85,7 +85,7 @@ final class ReadSet implements EntryReader {
                 ListedRange range = observed.getListing();
                 Listing listing = new Listing();
                 store.list(
-                        EntryPath.parse(range.getDirectory()),
+                        EntryPath.parseStored(range.getDirectory()),
                         new NameRange(range.getFrom(), range.getInclusive(), range.getPrefix()),
                         entry -> listing.add(entry) != range.getLimit());
                 yield finish(listing.hash);

@@ -98,8 +98,8 @@ public final class Replica {
         long nanos = writer.becomeReplica();
         if (identity.isFounder && !isReplica(store) && identity.signature == log.signature()) {
             store.apply(List.of(new Pair(-1, nanos).storedAt(POSITION_KEY)));
-            store.sync();
         }
+        store.becomeReplica();
         load();
     }
 
@@ -262,7 +262,7 @@ public final class Replica {
                 nanos -> List.of(
                         new Pair(index, nanos).storedAt(POSITION_KEY),
                         session.storedAt(sessionKey(batch.getMember()))));
-        accepted.forEach(each -> log.applied(each.events));
+        accepted.forEach(each -> log.applied(each, isOwn));
         Proposal waiting = proposal;
         if (!isOwn) outcomes.forEach(each -> contention.observe(each.transaction, each.failure == null));
         else if (waiting != null && waiting.sequence == batch.getSequence()) waiting.outcomes.complete(outcomes);

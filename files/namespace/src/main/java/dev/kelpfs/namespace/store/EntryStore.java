@@ -61,6 +61,15 @@ public interface EntryStore extends EntryReader, AutoCloseable {
      */
     default void settle(EntryPath directory) throws IOException {}
 
+    /**
+     * Returns whether {@link #apply} makes changes durable without a {@link #sync}, as a database server or a
+     * replicated log does. Data must then be synced before a change references it. The result may change while the
+     * store is open.
+     */
+    default boolean isDurableOnApply() {
+        return false;
+    }
+
     /** Makes all previously applied changes durable across a power loss. */
     void sync() throws IOException;
 
@@ -70,6 +79,14 @@ public interface EntryStore extends EntryReader, AutoCloseable {
      */
     default boolean supportsConcurrentSync() {
         return false;
+    }
+
+    /**
+     * Makes the store's content and the data that it references durable, and leaves the durability of all later changes
+     * to the consensus log that they come from. Called when the store becomes a replica.
+     */
+    default void becomeReplica() throws IOException {
+        sync();
     }
 
     @Override

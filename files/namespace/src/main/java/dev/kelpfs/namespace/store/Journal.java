@@ -9,5 +9,7 @@ public enum Journal {
     /** Renamed directories whose contents still need events: {@link dev.kelpfs.wire.kelp.DirectoryMove}. */
     MOVES,
     /** Chunks whose data may be stored but that no entry references yet: {@link dev.kelpfs.wire.kelp.DataDeletion}. */
-    UPLOADS
+    UPLOADS,
+    /** What reverts the writes that may reference unsynced data. Empty in a store that is durable on apply. */
+    UNDO
 }

@@ -74,10 +74,16 @@ public final class Subscription {
                             + log.droppedUntilNanos() + ". Run a full comparison or copy, then follow from that point");
         }
         lastSentNanos = ticker.nanos() - HEARTBEAT_INTERVAL.toNanos();
+        long confirmedNanos = ticker.nanos();
         while (!isStopped.getAsBoolean()) {
             // Check for the end time before reading, so that no event before it is missed.
             boolean isEndPast = request.getUntilNs() != 0 && isPast(request.getUntilNs());
             boolean hasRead = sendPage();
+            // A filer without a quorum receives no events. Fail, so that the subscriber can move to another one.
+            if (!hasRead && log.isReplicated() && ticker.nanos() - confirmedNanos >= POLL_TIMEOUT.toNanos()) {
+                log.awaitCurrent();
+                confirmedNanos = ticker.nanos();
+            }
             if (!hasRead && isEndPast) return;
             // Send heartbeats even while all events are being filtered out.
             if (request.getClientSupportsIdleHeartbeat()

@@ -101,6 +101,21 @@ final class CassandraStore implements FilerStore {
         }
     }
 
+    /** Checks the commit log of one node. */
+    @Override
+    public Optional<String> durabilityProblem() {
+        try {
+            return Optional.ofNullable(session.cql
+                            .execute("SELECT value FROM system_views.settings WHERE name = 'commitlog_sync'")
+                            .one())
+                    .filter(row -> "periodic".equals(row.getString(0)))
+                    .map(row -> "commitlog_sync is periodic, expected batch or group");
+        } catch (DriverException e) {
+            // The table exists only in Cassandra 4 and later.
+            return Optional.empty();
+        }
+    }
+
     /**
      * Does nothing. Writes are acknowledged by a quorum of replicas, and Cassandra's configuration determines when they
      * reach disk.

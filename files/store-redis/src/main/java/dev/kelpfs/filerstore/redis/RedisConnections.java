@@ -9,10 +9,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLParameters;
+import redis.clients.jedis.BuilderFactory;
+import redis.clients.jedis.ClusterCommandArguments;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -209,6 +214,23 @@ final class RedisConnections implements AutoCloseable {
         throw new IOException(description
                 + " evicts arbitrary keys when full, which would lose files. To disable eviction, run CONFIG SET"
                 + " maxmemory-policy noeviction in redis-cli");
+    }
+
+    /** Checks the persistence settings. In a cluster, one node stands for all. */
+    Optional<String> durabilityProblem() {
+        Map<String, String> settings;
+        try (Connection connection = provider.getConnection(new ClusterCommandArguments(Command.CONFIG))) {
+            settings = BuilderFactory.STRING_MAP.build(connection.executeCommand(
+                    new CommandArguments(Command.CONFIG).add("GET").add("append*")));
+        } catch (JedisException e) {
+            // Managed services often deny CONFIG.
+            return Optional.empty();
+        }
+        String appendOnly = settings.getOrDefault("appendonly", "yes");
+        String appendFsync = settings.getOrDefault("appendfsync", "always");
+        if (appendOnly.equals("yes") && appendFsync.equals("always")) return Optional.empty();
+        return Optional.of(
+                "appendonly is " + appendOnly + " and appendfsync is " + appendFsync + ", expected yes and always");
     }
 
     IOException failure(JedisException failed) {

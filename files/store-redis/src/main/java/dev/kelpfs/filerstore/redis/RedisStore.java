@@ -251,6 +251,11 @@ final class RedisStore implements FilerStore {
         }
     }
 
+    @Override
+    public Optional<String> durabilityProblem() {
+        return connections.durabilityProblem();
+    }
+
     /**
      * Does nothing. Redis syncs to disk according to its own {@code appendfsync} setting, which clients cannot
      * override.

@@ -1,5 +1,7 @@
 package dev.kelpfs.filerstore.sql;
 
+import java.util.Optional;
+
 /**
  * The SQL that differs between databases. The columns match SeaweedFS's. Source: docs/protocol/filer.md, Stored
  * entries.
@@ -73,6 +75,22 @@ enum Dialect {
         return "SELECT (SELECT meta FROM " + quoted(table) + " AS stored"
                 + " WHERE stored.dirhash = wanted.dirhash AND stored.name = wanted.name AND stored.directory = wanted.directory)"
                 + " FROM unnest(?, ?, ?) AS wanted (dirhash, name, directory)";
+    }
+
+    /**
+     * Returns a query for the server settings that let commits return before they are on disk. Each row describes one.
+     * Empty for SQLite, whose connections always sync.
+     */
+    Optional<String> findNonDurableSettings() {
+        return switch (this) {
+            case POSTGRES ->
+                Optional.of("SELECT name || ' is off, expected on' FROM pg_settings"
+                        + " WHERE name IN ('fsync', 'synchronous_commit') AND setting = 'off'");
+            case MYSQL ->
+                Optional.of("SELECT CONCAT('innodb_flush_log_at_trx_commit is ', @@innodb_flush_log_at_trx_commit,"
+                        + " ', expected 1') FROM DUAL WHERE @@innodb_flush_log_at_trx_commit IN (0, 2)");
+            case SQLITE -> Optional.empty();
+        };
     }
 
     String put(String table) {

@@ -309,6 +309,22 @@ final class SqlStore implements FilerStore {
                 : Base64.getEncoder().encodeToString(Arrays.copyOfRange(key, KEY_BYTES_IN_DIRECTORY, key.length));
     }
 
+    @Override
+    public Optional<String> durabilityProblem() {
+        Optional<String> query = dialect.findNonDurableSettings();
+        if (query.isEmpty()) return Optional.empty();
+        List<String> problems = new ArrayList<>();
+        try (Connection connection = connections.getConnection();
+                PreparedStatement statement = connection.prepareStatement(query.get());
+                ResultSet rows = statement.executeQuery()) {
+            while (rows.next()) problems.add(rows.getString(1));
+        } catch (SQLException e) {
+            // Compatible databases, such as CockroachDB and TiDB, may lack these settings.
+            return Optional.empty();
+        }
+        return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
+    }
+
     /**
      * Does nothing, because commits reach disk before they are acknowledged, unless the server is configured otherwise.
      */

@@ -54,6 +54,7 @@ public final class StoredIdentities implements Supplier<Identities> {
     private static final Duration CONVERGENCE_WINDOW = Duration.ofMinutes(1);
 
     private final IdentityRecords records;
+    private final FileTree tree;
     private final IamFiles files;
     private final Identities configured;
     private final InstantSource clock;
@@ -99,6 +100,7 @@ public final class StoredIdentities implements Supplier<Identities> {
     private record VerifiedSession(KeyHolder holder, long expires) {}
 
     private StoredIdentities(FileTree tree, Identities configured, InstantSource clock, CredentialGenerator generator) {
+        this.tree = tree;
         this.files = new IamFiles(tree, clock);
         this.records = new IdentityRecords(tree);
         this.configured = configured;
@@ -133,6 +135,22 @@ public final class StoredIdentities implements Supplier<Identities> {
         if (now.expiry == Long.MAX_VALUE || clock.instant().getEpochSecond() < now.expiry) return now.all;
         reload();
         return state.all;
+    }
+
+    /**
+     * Returns the identities including every change that was acknowledged before this call, for callers outside of
+     * {@link FileTree#current}.
+     *
+     * @throws UncheckedIOException if the filer cannot confirm that
+     */
+    public Identities current() {
+        try {
+            return tree.current(this::get);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (Exception e) {
+            throw new IllegalStateException("failed to read the identities", e);
+        }
     }
 
     /** Reloads the identities from the filer and returns them, including changes just made on other gateways. */

@@ -96,7 +96,7 @@ public final class SftpUsers {
 
     private Optional<Identity> byAccessKey(String id, String secret) {
         return identities
-                .get()
+                .current()
                 .holderOf(id)
                 .filter(holder -> MessageDigest.isEqual(holder.key().secret().getBytes(UTF_8), secret.getBytes(UTF_8)))
                 .map(KeyHolder::identity);

@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.core.Durability;
 import dev.kelpfs.flags.Flag;
 import java.util.List;
 
@@ -48,10 +49,18 @@ final class FilerFlags {
                     "",
                     "Unix socket for local HTTP access; defaults to /tmp/seaweedfs-filer-<port>.sock"));
 
+    /** Has no prefix in {@code weed server}, because it also governs the gateways. */
+    static final Flag DURABILITY = Flag.text(
+            "durability",
+            Durability.DURABLE.toString(),
+            "durable syncs data and metadata before the filer or a gateway acknowledges a change;"
+                    + " relaxed is faster, but a power loss can undo the last seconds");
+
     /** Flags specific to {@code weed filer}, in addition to the common server and gateway flags. */
     static final List<Flag> STANDALONE = List.of(
             Flag.text("master", "localhost:9333", "master addresses, such as a:9333,b:9333"),
             Flag.text("defaultStoreDir", ".", "directory for the filer's metadata store"),
+            DURABILITY,
             Flag.integer("port.readonly", 0, "additional read-only HTTP port; 0 for none"),
             Flag.text("dataCenter", "", "preferred data center for new data"),
             Flag.text("rack", "", "preferred rack for new data"),

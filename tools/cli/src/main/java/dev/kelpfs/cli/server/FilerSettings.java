@@ -2,6 +2,7 @@ package dev.kelpfs.cli.server;
 
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.UnaryOperator;
 
 /** Builds a filer's settings from flags and configuration. */
 final class FilerSettings {
@@ -78,7 +80,9 @@ final class FilerSettings {
                                     process.dataCenter(),
                                     process.rack()),
                             http(process.readOnlyPort()),
-                            process.allowsAllEndpoints() ? EndpointPolicy.ANY : EndpointPolicy.CONFIGURED));
+                            process.allowsAllEndpoints() ? EndpointPolicy.ANY : EndpointPolicy.CONFIGURED,
+                            Durability.parse(flags.values().text(FilerFlags.DURABILITY.name())),
+                            UnaryOperator.identity()));
             return database.isEmpty()
                     ? config
                     : config.withDatabase(StoreLibraries.choice(database.get(), configuration, context.files()));

@@ -157,6 +157,7 @@ public final class ServerCommand implements ServingCommand {
             Flag adapted = flag.name().equals("dirListLimit") ? flag.withDefault(LIST_LIMIT) : flag;
             flags.add(adapted.named(FILER + flag.name()));
         });
+        flags.add(FilerFlags.DURABILITY);
         flags.add(Flag.integer("filer.port.public", 0, "additional read-only HTTP port for the filer; 0 for none"));
         flags.add(VolumeFlags.UNTRUSTED_ENDPOINTS);
         flags.add(Flag.toggle("s3", false, "start an S3 gateway; implies -filer"));

@@ -9,6 +9,7 @@ import dev.kelpfs.cli.command.FlagWarnings;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.DiskType;
+import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.filer.FilerConfig;
@@ -313,6 +314,16 @@ class SettingsTest {
                         .lifecycleDay())
                 .isEqualTo(Duration.ofSeconds(10));
         assertThatThrownBy(() -> server("-s3", "-s3.lifecycleDay=9s").s3()).hasMessageContaining("between 10s and 24h");
+    }
+
+    @Test
+    void filerIsDurableUnlessRelaxed() throws StartException {
+        assertThat(server("-s3").filer().orElseThrow().durability()).isEqualTo(Durability.DURABLE);
+        assertThat(server("-s3", "-durability=relaxed").filer().orElseThrow().durability())
+                .isEqualTo(Durability.RELAXED);
+        assertThatThrownBy(() -> server("-s3", "-durability=fast").filer())
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("durable or relaxed");
     }
 
     @Test

@@ -132,6 +132,12 @@ public final class ExternalStore implements EntryStore {
     private static FilerStore acquire(DatabaseConfig config, StoreOwner owner) throws IOException {
         FilerStore connected = config.open();
         try {
+            connected
+                    .durabilityProblem()
+                    .ifPresent(problem -> LOG.warn(
+                            "{} is not durable, so a power loss can lose acknowledged files or leave them unreadable: {}",
+                            connected,
+                            problem));
             return OwnedDatabase.acquire(connected, owner);
         } catch (IOException | RuntimeException e) {
             connected.close();
@@ -337,6 +343,12 @@ public final class ExternalStore implements EntryStore {
     @Override
     public void settle(EntryPath directory) throws IOException {
         stored.awaitAll(directory);
+    }
+
+    /** Returns true, because the database decides when a change reaches its disks. */
+    @Override
+    public boolean isDurableOnApply() {
+        return true;
     }
 
     @Override

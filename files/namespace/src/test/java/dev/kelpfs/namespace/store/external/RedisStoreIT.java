@@ -174,6 +174,21 @@ class RedisStoreIT extends DatabaseStoreContract {
         }
     }
 
+    @Test
+    void reportsThatWritesAreNotSynced() throws Exception {
+        try (FilerStore rows = Databases.choice("redis2", Map.of("address", server.address()))
+                        .open();
+                Jedis redis = redis()) {
+            assertThat(rows.durabilityProblem()).isEmpty();
+            redis.configSet("appendfsync", "everysec");
+            try {
+                assertThat(rows.durabilityProblem()).get().asString().contains("appendfsync is everysec");
+            } finally {
+                redis.configSet("appendfsync", "always");
+            }
+        }
+    }
+
     private static Jedis redis() {
         return new Jedis(HostAndPort.from(server.address()));
     }
