@@ -4,6 +4,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -87,7 +88,12 @@ final class Concatenation {
         });
         List<FileChunk> unneeded =
                 parts.stream().flatMap(part -> part.manifests.stream()).toList();
-        if (!unneeded.isEmpty()) client.data().discard(unneeded);
+        if (unneeded.isEmpty()) return;
+        // Sync first: with relaxed durability, a power loss could otherwise restore the sources without their
+        // manifests.
+        EntryModification sync =
+                EntryModification.newBuilder().setPath(target).setDurable(true).build();
+        if (client.conditionally().modify(sync).hasEntry()) client.data().discard(unneeded);
     }
 
     /**

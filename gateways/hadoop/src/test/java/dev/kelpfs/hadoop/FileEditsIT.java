@@ -7,8 +7,10 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.DeleteOutcome;
 import dev.kelpfs.client.KelpClient;
+import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
@@ -123,6 +125,26 @@ class FileEditsIT {
             assertThatThrownBy(() -> files.concat(whole, new Path[] {open})).hasMessageContaining("open for writing");
         }
         assertThat(read(whole) + read(open)).isEqualTo("one two threemore");
+    }
+
+    @Test
+    void concatDeletesTheManifestsOfItsSources() throws Exception {
+        FileChunk chunk = client.data()
+                .write("/others/listed", "two".getBytes(StandardCharsets.UTF_8), 0, Placement.DEFAULT, false);
+        FileChunk manifest = client.data()
+                .storeManifest(
+                        "/others/listed",
+                        FileChunk.getDefaultInstance(),
+                        List.of(chunk),
+                        ChunkIds.of(chunk).orElseThrow().volume());
+        Path listed = create("listed", Entry.newBuilder().addChunks(manifest));
+        Path whole = write("/others/joined", "one");
+        files.concat(whole, new Path[] {listed});
+        assertThat(read(whole)).isEqualTo("onetwo");
+        try (KelpClient volumes = KelpClient.connect(
+                ClientOptions.of(ServerAddress.parse(client.configuration().getMasters(0))))) {
+            assertThat(volumes.info(ChunkIds.of(manifest).orElseThrow())).isEmpty();
+        }
     }
 
     /** The data would be lost when the source file's bucket or other hard link is deleted, or its TTL expires. */
