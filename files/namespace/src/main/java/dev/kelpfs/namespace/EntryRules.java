@@ -10,7 +10,6 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.namespace.NamespaceException.Reason;
-import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EntryOrBuilder;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -52,8 +51,6 @@ final class EntryRules {
         if (current.isPresent() && EntryMode.isDirectory(current.get()) != directory) {
             throw new NamespaceException(directory ? Reason.IS_FILE : Reason.IS_DIRECTORY, path);
         }
-        if (ChangeLog.isReservedKey(sent.getHardLinkId()))
-            throw new NamespaceException(Reason.INVALID, "the hard link id of " + path + " is reserved for the filer");
         requireChunkIds(path, sent, current);
         Entry.Builder entry =
                 ChunkIds.toNumeric(sent).toBuilder().setName(path.name()).setIsDirectory(directory);

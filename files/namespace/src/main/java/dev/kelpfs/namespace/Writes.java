@@ -5,6 +5,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.entry.ImpliedDirectory;
 import dev.kelpfs.namespace.NamespaceException.Reason;
+import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.DroppedCollections;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.wire.filer.Entry;
@@ -47,6 +48,8 @@ final class Writes {
         options.precondition().check(current);
         PathConf rule = guard.rule(path);
         Entry edited = ImpliedDirectory.unmark(edit.apply(current));
+        if (ChangeLog.isReservedKey(edited.getHardLinkId()))
+            throw new NamespaceException(Reason.INVALID, "the hard link id of " + path + " is reserved for the filer");
         change.held.requireLink(edited);
         Optional<Entry> shared =
                 options.isSameContent() ? Optional.empty() : HardLinks.ofOtherLinks(change.entries, current, edited);

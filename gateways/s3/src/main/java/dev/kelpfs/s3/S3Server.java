@@ -106,7 +106,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -547,14 +546,6 @@ public final class S3Server implements AutoCloseable {
     /** Returns the key created on first startup, or empty once other identities exist. */
     public Optional<AccessKey> firstKey() {
         return identities.firstKey();
-    }
-
-    /**
-     * Passes the key created on first startup to the callback, unless other identities exist. Calls it again if another
-     * gateway's initial key supersedes this one.
-     */
-    public void announceFirstKey(Consumer<AccessKey> listener) {
-        identities.announceFirstKey(listener);
     }
 
     @Override

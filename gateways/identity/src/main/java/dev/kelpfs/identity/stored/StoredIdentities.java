@@ -1,6 +1,5 @@
 package dev.kelpfs.identity.stored;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.MemoryReads;
@@ -21,14 +20,12 @@ import dev.kelpfs.wire.kelp.IamSession;
 import dev.kelpfs.wire.kelp.IamSessionKey;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -50,8 +47,6 @@ public final class StoredIdentities implements Supplier<Identities> {
     private static final int MAX_UNKNOWN_KEYS = 10_000;
     private static final long NEGATIVE_CACHE_SECONDS = 2;
     private static final int SIGNING_KEY_BYTES = 32;
-    /** Time allowed for concurrently starting gateways to converge on the same initial access key. */
-    private static final Duration CONVERGENCE_WINDOW = Duration.ofMinutes(1);
 
     private final IdentityRecords records;
     private final FileTree tree;
@@ -65,12 +60,6 @@ public final class StoredIdentities implements Supplier<Identities> {
      * from triggering a lookup on every request.
      */
     private final Map<String, Instant> unknownKeys = new ConcurrentHashMap<>();
-
-    @GuardedBy("this")
-    private Consumer<AccessKey> announcer = _ -> {};
-
-    @GuardedBy("this")
-    private Instant announcedUntil = Instant.MIN;
 
     private volatile State state =
             new State(Identities.NONE, Optional.empty(), Long.MAX_VALUE, List.of(), new ConcurrentHashMap<>(), 0);
@@ -162,16 +151,6 @@ public final class StoredIdentities implements Supplier<Identities> {
     /** Returns the key created on first startup, or empty once other identities exist. */
     public Optional<AccessKey> firstKey() {
         return state.first;
-    }
-
-    /**
-     * Passes the initial access key to the callback, and calls it again if that key is superseded. This can happen when
-     * replicating filers start concurrently and each creates its own key.
-     */
-    public synchronized void announceFirstKey(Consumer<AccessKey> listener) {
-        announcer = listener;
-        announcedUntil = clock.instant().plus(CONVERGENCE_WINDOW);
-        state.first.ifPresent(listener);
     }
 
     /** Returns the access key usage tracker. */
@@ -348,9 +327,7 @@ public final class StoredIdentities implements Supplier<Identities> {
                         .findFirst()
                         .map(key -> new AccessKey(key.getAccessKey(), key.getSecretKey()))
                 : Optional.empty();
-        boolean hasChanged = first.isPresent() && !first.equals(state.first);
         state = new State(
                 all, first, expiry, records.sessionKeys().getKeysList(), new ConcurrentHashMap<>(), state.loads + 1);
-        if (hasChanged && now.isBefore(announcedUntil)) announcer.accept(first.get());
     }
 }

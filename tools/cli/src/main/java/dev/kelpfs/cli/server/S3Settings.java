@@ -34,7 +34,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Builds the S3 gateway settings, and prints the access key generated on first start. Source: docs/protocol/s3.md,
@@ -241,13 +240,10 @@ final class S3Settings {
                 context -> started(S3Server.start(config, filers, context.environment()), config, out));
     }
 
-    /** Arranges for a newly generated access key to be printed to the terminal, keeping it out of the log. */
+    /** Prints a newly generated access key to the terminal, keeping it out of the log. */
     private static Server started(S3Server gateway, S3Config config, PrintStream out) {
-        AtomicReference<String> nextHeading = new AtomicReference<>("S3 is ready. To use it, paste this:");
-        gateway.announceFirstKey(key -> {
-            String heading = nextHeading.getAndSet(
-                    "Another gateway started at the same time, and its key takes precedence. Paste this instead:");
-            out.print(heading + "\n" + access(key, url(gateway.server(), config)));
+        gateway.firstKey().ifPresent(key -> {
+            out.print("S3 is ready. To use it, paste this:\n" + access(key, url(gateway.server(), config)));
             out.flush();
         });
         return gateway.server();
