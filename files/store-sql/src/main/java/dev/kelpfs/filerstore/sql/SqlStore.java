@@ -40,6 +40,7 @@ final class SqlStore implements FilerStore {
     private final String place;
     private final Dialect dialect;
     private final Tables tables;
+    private final WriterFence fence;
     /** Batchers for single-row reads, by table. */
     private final Map<String, GroupedReads<RowAddress>> reads = new ConcurrentHashMap<>();
 
@@ -51,6 +52,7 @@ final class SqlStore implements FilerStore {
         this.place = place;
         this.dialect = dialect;
         this.tables = tables;
+        this.fence = new WriterFence(dialect);
     }
 
     /** Opens the store, creating the main table if it is missing. */
@@ -197,17 +199,10 @@ final class SqlStore implements FilerStore {
                     deletedBuckets.add(name);
                 }
             }
-            connection.setAutoCommit(false);
-            try {
+            fence.transact(connection, () -> {
                 for (Map.Entry<String, List<Object[]>> each : statements.entrySet())
                     run(connection, each.getKey(), each.getValue());
-                connection.commit();
-            } catch (SQLException e) {
-                connection.rollback();
-                throw e;
-            } finally {
-                connection.setAutoCommit(true);
-            }
+            });
             for (String bucket : deletedBuckets) {
                 tables.dropIfEmpty(connection, bucket);
                 reads.remove(bucket);
@@ -291,7 +286,7 @@ final class SqlStore implements FilerStore {
         }
     }
 
-    private static long hash(String directory) {
+    static long hash(String directory) {
         return ByteBuffer.wrap(Md5.of(directory.getBytes(UTF_8))).getLong();
     }
 

@@ -99,6 +99,9 @@ final class Tables {
                 : statement.replace("%[1]s", name).replace("%s", name);
         try (PreparedStatement create = connection.prepareStatement(createSql)) {
             create.execute();
+        } catch (SQLException e) {
+            // In PostgreSQL, IF NOT EXISTS does not cover a table that another filer is creating at the same time.
+            if (find(connection, name).isEmpty()) throw e;
         }
         return find(connection, name)
                 .orElseThrow(() -> new SQLException("table " + name + " is missing after creation"));

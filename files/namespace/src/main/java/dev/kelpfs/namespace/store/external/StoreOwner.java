@@ -12,7 +12,7 @@ import java.util.random.RandomGenerator;
  * @param address reported to other filers that try to open the same database ({@link DatabaseInUseException}); empty if
  *     this filer serves no clients
  * @param onFenced called with the reason if another filer takes over one of the databases, in which case this filer
- *     must stop
+ *     can no longer read or write and must be closed
  */
 public record StoreOwner(
         Optional<ServerAddress> address, Ticker ticker, RandomGenerator random, Consumer<String> onFenced) {

@@ -45,4 +45,9 @@ class PostgresStoreIT extends SqlStoreContract {
             assertThat(rows.durabilityProblem()).get().asString().contains("synchronous_commit is off");
         }
     }
+
+    @Test
+    void successorAbortsOpenTransaction() throws Exception {
+        assertSuccessorAbortsOpenTransaction();
+    }
 }

@@ -1,10 +1,13 @@
 package dev.kelpfs.namespace.store.external;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.entry.EntryCodec;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerstore.FilerStore;
+import dev.kelpfs.filerstore.Row;
+import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.filerstore.StoreSettings;
 import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.testkit.database.DatabaseServer;
@@ -97,5 +100,39 @@ abstract class SqlStoreContract extends DatabaseStoreContract {
             while (found.next()) rows.add(found.getLong(1) + " " + found.getString(2) + " " + found.getString(3));
         }
         return rows;
+    }
+
+    /** The database itself rejects the old filer, which covers a write that was delayed past the end of its lease. */
+    @Test
+    void stopsWritingWhenFenced() throws Exception {
+        DatabaseConfig database = emptyDatabase();
+        try (FilerStore old = database.open();
+                FilerStore successor = database.open()) {
+            old.write(putRow("first"));
+            successor.write(putRow("second"));
+            assertThatThrownBy(() -> old.write(putRow("late"))).hasMessageContaining("another filer");
+            assertThat(successor.list("/", "", true, 10)).map(Row::name).containsExactly("first", "second");
+        }
+    }
+
+    /** The test's connection stands in for a filer that went silent in the middle of a transaction. */
+    void assertSuccessorAbortsOpenTransaction() throws Exception {
+        DatabaseConfig database = emptyDatabase();
+        try (FilerStore old = database.open();
+                FilerStore successor = database.open();
+                Connection silent = sql().connect();
+                Statement statement = silent.createStatement()) {
+            old.write(putRow("first"));
+            silent.setAutoCommit(false);
+            statement.execute("SELECT meta FROM filemeta WHERE directory = 'kelp.writer' FOR UPDATE");
+            statement.execute("DELETE FROM filemeta WHERE name = 'first'");
+            successor.write(putRow("second"));
+            assertThatThrownBy(silent::commit).isInstanceOf(SQLException.class);
+            assertThat(successor.list("/", "", true, 10)).map(Row::name).containsExactly("first", "second");
+        }
+    }
+
+    private static List<RowChange> putRow(String name) {
+        return List.of(new RowChange.Put("/", name, new byte[1], 0));
     }
 }

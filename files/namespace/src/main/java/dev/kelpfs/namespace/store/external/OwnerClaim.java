@@ -1,0 +1,81 @@
+package dev.kelpfs.namespace.store.external;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.filerstore.FilerStore;
+import dev.kelpfs.filerstore.RowChange;
+import java.io.IOException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One filer's claim to a database: a row of {@code kelp.filer} that only this filer writes. Later claims sort after
+ * earlier ones.
+ *
+ * @param name {@code term-<term>-<random id>}, both numbers as 16 hexadecimal digits. Earlier releases wrote a single
+ *     row named {@code owner}, which counts as term 0
+ * @param value {@code held} or {@code released}, the number of renewals and, optionally, the filer's address, separated
+ *     by spaces
+ */
+record OwnerClaim(String name, String value) {
+    private static final String DIRECTORY = "kelp.filer";
+    private static final String PREFIX = "term-";
+    private static final String RELEASED = "released";
+    private static final int DIGITS = 16;
+    private static final int MAX_CLAIMS = 1000;
+
+    /** Reads all claims, the latest last. */
+    static List<OwnerClaim> readAll(FilerStore database) throws IOException {
+        List<OwnerClaim> claims = database.list(DIRECTORY, "", true, MAX_CLAIMS).stream()
+                .filter(row -> row.name().equals("owner") || row.name().matches(PREFIX + "[0-9a-f]{16}-.*"))
+                .map(row -> new OwnerClaim(row.name(), new String(row.value(), US_ASCII)))
+                .toList();
+        if (claims.size() < MAX_CLAIMS) return claims;
+        throw new IOException(database + " has more than " + (MAX_CLAIMS - 1) + " ownership rows in " + DIRECTORY);
+    }
+
+    /** Returns the name of a claim that supersedes the given ones. */
+    static String nameAfter(List<OwnerClaim> claims, long id) {
+        long term = claims.isEmpty() ? 1 : claims.getLast().term() + 1;
+        return PREFIX + HexFormat.of().toHexDigits(term) + "-" + HexFormat.of().toHexDigits(id);
+    }
+
+    static OwnerClaim held(String name, long renewals, Optional<ServerAddress> address) {
+        return new OwnerClaim(
+                name, "held " + renewals + address.map(known -> " " + known).orElse(""));
+    }
+
+    static OwnerClaim released(String name) {
+        return new OwnerClaim(name, RELEASED);
+    }
+
+    private long term() {
+        return name.startsWith(PREFIX)
+                ? HexFormat.fromHexDigitsToLong(name, PREFIX.length(), PREFIX.length() + DIGITS)
+                : 0;
+    }
+
+    boolean isReleased() {
+        return value.equals(RELEASED);
+    }
+
+    /** Returns the filer's address, or empty if it does not advertise one. */
+    Optional<ServerAddress> address() {
+        String[] parts = value.split(" ", -1);
+        try {
+            return parts.length < 3 ? Optional.empty() : Optional.of(ServerAddress.parse(parts[2]));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    RowChange put() {
+        return new RowChange.Put(DIRECTORY, name, value.getBytes(US_ASCII), 0);
+    }
+
+    RowChange delete() {
+        return new RowChange.Delete(DIRECTORY, name);
+    }
+}

@@ -1,0 +1,230 @@
+package dev.kelpfs.namespace.store.external;
+
+import dev.kelpfs.filerstore.FilerStore;
+import dev.kelpfs.filerstore.RowChange;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A filer's exclusive lease on a database. Thread-safe.
+ *
+ * <p>The protocol needs no compare-and-set, so it works on every store. A filer acquires and renews the lease by first
+ * writing its own {@link OwnerClaim} and then reading all claims, and holds it only if its claim is the latest. Of two
+ * filers that do this concurrently, at least one sees the other. A lease runs from before the write, and a successor
+ * waits longer than that after the last renewal that it saw, so leases never overlap. The clocks must run at about the
+ * same rate, but need not agree. The latest claim is never deleted, so a deposed owner always finds a later one.
+ */
+final class OwnerLease {
+    static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(OwnerLease.class);
+    private static final Duration DURATION = Duration.ofSeconds(3);
+    /** How long a claim must stay unchanged before it is superseded. The excess over the lease covers clock drift. */
+    private static final Duration TAKEOVER_DELAY = Duration.ofSeconds(4);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    private final FilerStore database;
+    private final StoreOwner self;
+    private final String name;
+    /** Serializes writes to the database. Fair, so that a busy writer cannot starve the renewals. */
+    private final Lock writing = new ReentrantLock(true);
+
+    private final AtomicLong renewals = new AtomicLong();
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private volatile long expiryNanos;
+    private volatile boolean isAcquired;
+
+    private OwnerLease(FilerStore database, StoreOwner self, String name) {
+        this.database = database;
+        this.self = self;
+        this.name = name;
+        this.expiryNanos = self.ticker().nanos();
+    }
+
+    /**
+     * Acquires the lease, which takes a few seconds if the previous owner did not release it.
+     *
+     * @throws IOException if another filer holds it ({@link DatabaseInUseException}) or the database fails
+     */
+    static OwnerLease acquire(FilerStore database, StoreOwner self) throws IOException {
+        List<OwnerClaim> expired = awaitExpiry(database, self);
+        OwnerLease lease = new OwnerLease(
+                database, self, OwnerClaim.nameAfter(expired, self.random().nextLong()));
+        try {
+            lease.claim(expired);
+        } catch (IOException e) {
+            // Most stores reject the writes of a filer once a competing one has written.
+            if (e instanceof DatabaseInUseException || expired.containsAll(lease.others(OwnerClaim.readAll(database))))
+                throw e;
+            throw new DatabaseInUseException(database.toString(), Optional.empty());
+        }
+        lease.isAcquired = true;
+        return lease;
+    }
+
+    /** Returns the stored claims once none of them carries a lease. */
+    private static List<OwnerClaim> awaitExpiry(FilerStore database, StoreOwner self) throws IOException {
+        List<OwnerClaim> claims = OwnerClaim.readAll(database);
+        if (claims.isEmpty() || claims.getLast().isReleased()) return claims;
+        OwnerClaim latest = claims.getLast();
+        long seenNanos = self.ticker().nanos();
+        boolean isLogged = false;
+        while (true) {
+            pause(self);
+            Duration unchanged = self.ticker().since(seenNanos);
+            claims = OwnerClaim.readAll(database);
+            if (claims.isEmpty() || claims.getLast().isReleased()) return claims;
+            if (!claims.getLast().equals(latest))
+                throw new DatabaseInUseException(
+                        database.toString(), claims.getLast().address());
+            if (unchanged.compareTo(TAKEOVER_DELAY) >= 0) return claims;
+            if (!isLogged && unchanged.toNanos() >= 2 * RENEWAL_INTERVAL.toNanos()) {
+                LOG.info("waiting for the lease of the filer that last used {} to expire", database);
+                isLogged = true;
+            }
+        }
+    }
+
+    private void claim(List<OwnerClaim> expired) throws IOException {
+        List<OwnerClaim> earlier = renew();
+        long claimedNanos = self.ticker().nanos();
+        // A claim that was written in the meantime may carry a lease, which its filer can no longer renew.
+        boolean isContested = !expired.containsAll(earlier);
+        while (isContested && self.ticker().since(claimedNanos).compareTo(TAKEOVER_DELAY) < 0) {
+            pause(self);
+            earlier = renew();
+        }
+        delete(earlier);
+    }
+
+    private static void pause(StoreOwner self) throws IOException {
+        try {
+            self.ticker().sleep(POLL_INTERVAL);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while waiting for the metadata store");
+        }
+    }
+
+    /** Renews the lease, or ends it if another filer has taken over. Call this every {@link #RENEWAL_INTERVAL}. */
+    void maintain() throws IOException {
+        if (hasEnded.get()) return;
+        List<OwnerClaim> earlier = requireLatest();
+        try {
+            delete(renew());
+        } catch (IOException e) {
+            throw endIfDisplaced(earlier, e);
+        }
+    }
+
+    /**
+     * Ends the lease after a failed write if there are other claims. Even a claim that lost makes most stores reject
+     * this filer's writes for good, so the filer must start over.
+     */
+    private IOException endIfDisplaced(List<OwnerClaim> others, IOException failure) {
+        if (!others.isEmpty()) fence();
+        return failure;
+    }
+
+    /** Extends the lease and returns the earlier claims. */
+    private List<OwnerClaim> renew() throws IOException {
+        long startNanos;
+        writing.lock();
+        try {
+            if (hasEnded.get()) throw ended();
+            startNanos = self.ticker().nanos();
+            database.write(List.of(OwnerClaim.held(name, renewals.incrementAndGet(), self.address())
+                    .put()));
+        } finally {
+            writing.unlock();
+        }
+        List<OwnerClaim> earlier = requireLatest();
+        // Concurrent renewals may finish out of order, which only shortens the lease.
+        expiryNanos = startNanos + DURATION.toNanos();
+        return earlier;
+    }
+
+    private void delete(List<OwnerClaim> earlier) throws IOException {
+        if (!earlier.isEmpty()) write(earlier.stream().map(OwnerClaim::delete).toList());
+    }
+
+    /** Checks that no later claim exists, and returns the earlier ones. */
+    private List<OwnerClaim> requireLatest() throws IOException {
+        List<OwnerClaim> others = others(OwnerClaim.readAll(database));
+        if (others.isEmpty() || others.getLast().name().compareTo(name) < 0) return others;
+        if (!isAcquired)
+            throw new DatabaseInUseException(
+                    database.toString(), others.getLast().address());
+        fence();
+        throw ended();
+    }
+
+    private List<OwnerClaim> others(List<OwnerClaim> claims) {
+        return claims.stream().filter(claim -> !claim.name().equals(name)).toList();
+    }
+
+    private void fence() {
+        if (hasEnded.compareAndSet(false, true)) self.onFenced().accept(String.valueOf(ended().getMessage()));
+    }
+
+    private IOException ended() {
+        return new IOException("fenced: another filer now owns the metadata store " + database);
+    }
+
+    private boolean isExpired() {
+        return self.ticker().nanos() - expiryNanos >= 0;
+    }
+
+    /**
+     * Checks that no successor had started when this call began, so that everything read or written before it is
+     * current. Costs a database request only while the lease is expired, and works even if the database is full.
+     */
+    void confirm() throws IOException {
+        if (isExpired() && !hasEnded.get()) requireLatest();
+        if (hasEnded.get()) throw ended();
+    }
+
+    /**
+     * Writes to the database under the lease.
+     *
+     * @throws IOException also if a successor started during the write, since it may have missed the changes
+     */
+    void write(List<RowChange> changes) throws IOException {
+        writing.lock();
+        try {
+            if (isExpired()) renew();
+            if (hasEnded.get()) throw ended();
+            database.write(changes);
+        } finally {
+            writing.unlock();
+        }
+        confirm();
+    }
+
+    /** Ends the lease, so that a successor can start immediately. */
+    void release() throws IOException {
+        if (hasEnded.get()) return;
+        List<OwnerClaim> earlier = requireLatest();
+        writing.lock();
+        try {
+            if (!hasEnded.compareAndSet(false, true)) return;
+            database.write(List.of(OwnerClaim.released(name).put()));
+        } catch (IOException e) {
+            // A filer that failed to start because it was displaced learns the reason only here.
+            if (!earlier.isEmpty()) self.onFenced().accept(String.valueOf(ended().getMessage()));
+            throw e;
+        } finally {
+            writing.unlock();
+        }
+    }
+}
