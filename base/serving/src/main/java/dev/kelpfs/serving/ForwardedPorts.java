@@ -10,7 +10,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -32,7 +32,9 @@ public final class ForwardedPorts implements AutoCloseable {
     private final WhiteList whiteList;
     private final List<ServerSocket> listening = new CopyOnWriteArrayList<>();
     private final List<Thread> accepting = new CopyOnWriteArrayList<>();
-    private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    /** The sockets on both sides of each connection, with the connection's target. */
+    private final Map<Socket, ServerAddress> open = new ConcurrentHashMap<>();
+
     private final Semaphore slots = new Semaphore(MAX_CONNECTIONS);
     private volatile ServerAddress target;
     private volatile boolean isClosed;
@@ -61,9 +63,16 @@ public final class ForwardedPorts implements AutoCloseable {
         }
     }
 
-    /** Changes the target for new connections. */
+    /**
+     * Changes the target and closes all connections to the previous one. It may be paused or cut off, in which case its
+     * clients would wait instead of reconnecting.
+     */
     public void setTarget(ServerAddress changed) {
+        if (changed.equals(target)) return;
         target = changed;
+        open.forEach((socket, peer) -> {
+            if (!peer.equals(changed)) close(socket);
+        });
     }
 
     private void listen(String host, int port, ToIntFunction<ServerAddress> targetPort) throws IOException {
@@ -111,11 +120,13 @@ public final class ForwardedPorts implements AutoCloseable {
 
     private void forward(Socket client, ToIntFunction<ServerAddress> targetPort) {
         ServerAddress currentTarget = target;
+        Socket server = new Socket();
         try (client;
-                Socket server = new Socket()) {
-            open.add(client);
-            // Check isClosed after registering the socket, so that a concurrent close() cannot miss this connection.
-            if (isClosed || !whiteList.allows(client.getInetAddress())) return;
+                server) {
+            open.put(client, currentTarget);
+            open.put(server, currentTarget);
+            // Check after registering the sockets, so that a concurrent close() or setTarget() cannot miss them.
+            if (isClosed || !currentTarget.equals(target) || !whiteList.allows(client.getInetAddress())) return;
             client.setTcpNoDelay(true);
             server.setTcpNoDelay(true);
             server.connect(
@@ -131,6 +142,7 @@ public final class ForwardedPorts implements AutoCloseable {
             Thread.currentThread().interrupt();
         } finally {
             open.remove(client);
+            open.remove(server);
         }
     }
 
@@ -161,7 +173,7 @@ public final class ForwardedPorts implements AutoCloseable {
     public void close() {
         isClosed = true;
         listening.forEach(ForwardedPorts::close);
-        open.forEach(ForwardedPorts::close);
+        open.keySet().forEach(ForwardedPorts::close);
         // A port is only released once the thread blocked in accept has returned.
         accepting.forEach(Thread::interrupt);
         try {

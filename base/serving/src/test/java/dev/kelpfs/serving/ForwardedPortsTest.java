@@ -10,6 +10,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class ForwardedPortsTest {
     @Test
@@ -28,6 +29,27 @@ class ForwardedPortsTest {
             // The server itself can now bind the port.
             try (ServerSocket free = new ServerSocket(own.http(), 1, InetAddress.getLoopbackAddress())) {
                 assertThat(free.isBound()).isTrue();
+            }
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void newTargetClosesConnectionsToSilentOldOne() throws Exception {
+        try (PortPair own = PortPair.reserve();
+                ServerSocket old = listen();
+                ServerSocket successor = listen()) {
+            ServerAddress first = new ServerAddress("127.0.0.1", old.getLocalPort(), old.getLocalPort());
+            ServerSettings settings = new ServerSettings("127.0.0.1", Listeners.on("127.0.0.1", own.http()));
+            try (ForwardedPorts ports = ForwardedPorts.open(settings, first);
+                    Socket client = new Socket("127.0.0.1", own.http());
+                    Socket accepted = old.accept()) {
+                client.setSoTimeout(30_000);
+                ports.setTarget(first);
+                accepted.getOutputStream().write(1);
+                assertThat(client.getInputStream().read()).isEqualTo(1);
+                ports.setTarget(new ServerAddress("127.0.0.1", successor.getLocalPort(), successor.getLocalPort()));
+                assertThat(client.getInputStream().read()).isEqualTo(-1);
             }
         }
     }
