@@ -166,6 +166,7 @@ enum RpcPermissions {
               Rename large
               Write large
               Transact large
+              Versions
             kelp_pb.EntriesStreams
               Create
               Modify

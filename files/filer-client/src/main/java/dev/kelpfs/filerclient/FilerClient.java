@@ -34,6 +34,7 @@ import dev.kelpfs.wire.filer.StatisticsResponse;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
 import dev.kelpfs.wire.filer.UpdateEntryRequest;
 import dev.kelpfs.wire.kelp.AssignedData;
+import dev.kelpfs.wire.kelp.DirectoryVersionsRequest;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
 import dev.kelpfs.wire.kelp.EntriesGrpc.EntriesBlockingStub;
 import java.time.Duration;
@@ -156,6 +157,24 @@ public final class FilerClient implements AutoCloseable {
                 "lookup of /",
                 RetrySafety.SAFE,
                 (filer, address) -> filer.lookupDirectoryEntry(root).getLogTsNs());
+    }
+
+    /**
+     * Returns an opaque version for each directory, which changes before any change to a direct child is acknowledged.
+     * Only Kelp filers support this, and only for the buckets directory and below {@code /etc}.
+     *
+     * @param limit how long to wait for one filer. If another one responds instead, later requests go there first
+     */
+    public List<String> directoryVersions(List<String> directories, Duration limit) throws FilerException {
+        DirectoryVersionsRequest request = DirectoryVersionsRequest.newBuilder()
+                .addAllDirectories(directories)
+                .build();
+        return calls.call(
+                "version request",
+                RetrySafety.SAFE,
+                (filer, address) -> entries(filer.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS))
+                        .versions(request)
+                        .getVersionsList());
     }
 
     /**

@@ -31,6 +31,7 @@ public interface FileTree extends EntryLookup {
      * settings that {@link #watch} keeps cached. Reads are linearizable without this, but cost less within it.
      */
     default <T> T current(Callable<T> request) throws Exception {
+        refreshCaches();
         return request.call();
     }
 
@@ -166,4 +167,24 @@ public interface FileTree extends EntryLookup {
      * directory can have multiple watchers.
      */
     void watch(EntryPath directory, Runnable action);
+
+    /** Loads cached settings from the file tree. */
+    @FunctionalInterface
+    interface Loader {
+        void load() throws IOException;
+    }
+
+    /**
+     * Registers a cache of the direct children of {@link #buckets} or of directories below {@code /etc}, for
+     * {@link #refreshCaches}. This has no effect with an in-process filer, which waits for the {@link #watch} actions.
+     */
+    default void addCache(List<EntryPath> directories, Loader loader) {}
+
+    /**
+     * Makes all {@linkplain #addCache caches} reflect every change that was acknowledged before this call. With a
+     * remote or replicated filer, this blocks for one request that concurrent callers share.
+     *
+     * @throws IOException if no filer confirms that the caches are current
+     */
+    default void refreshCaches() throws IOException {}
 }

@@ -114,4 +114,14 @@ public abstract class ForwardingFileTree implements FileTree {
     public void watch(EntryPath directory, Runnable action) {
         files.watch(directory, action);
     }
+
+    @Override
+    public void addCache(List<EntryPath> directories, Loader loader) {
+        files.addCache(directories, loader);
+    }
+
+    @Override
+    public void refreshCaches() throws IOException {
+        files.refreshCaches();
+    }
 }

@@ -49,6 +49,13 @@ public final class LocalFileTree implements FileTree {
     }
 
     @Override
+    public void refreshCaches() throws IOException {
+        if (files.log().isCurrent()) return;
+        MemoryReads.requireBlockingAllowed();
+        files.log().current(() -> true);
+    }
+
+    @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
         if (!MemoryReads.isActive()) return files.namespace().find(path);
         Optional<Entry> known = MemoryReads.known(path);

@@ -19,6 +19,7 @@ import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,8 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     private static final int MAX_PAGE_SIZE = 1024;
     /** Number of attempts to reach a filer at startup. Each attempt lasts up to the client's retry timeout. */
     private static final int START_ATTEMPTS = 4;
+    /** How long a cache check waits for one filer. Short, so that requests soon move away from a silent filer. */
+    private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(3);
 
     private final FilerClient filer;
     private final EntryPath buckets;
@@ -43,9 +46,11 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
 
     private final List<ServerAddress> masters;
     private final List<DirectoryWatch> watches = new CopyOnWriteArrayList<>();
+    private final GatewayCaches caches;
 
     private RemoteFileTree(FilerClient filer, GetFilerConfigurationResponse settings) {
         this.filer = filer;
+        this.caches = new GatewayCaches(directories -> filer.directoryVersions(directories, CHECK_TIMEOUT));
         this.buckets = EntryPath.parse(settings.getDirBuckets());
         this.masters =
                 settings.getMastersList().stream().map(ServerAddress::parse).toList();
@@ -253,6 +258,16 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     @Override
     public void watch(EntryPath directory, Runnable action) {
         watches.add(DirectoryWatch.start(filer, directory, action));
+    }
+
+    @Override
+    public void addCache(List<EntryPath> directories, Loader loader) {
+        caches.add(directories, loader);
+    }
+
+    @Override
+    public void refreshCaches() throws IOException {
+        caches.refresh();
     }
 
     @Override

@@ -2,7 +2,6 @@ package dev.kelpfs.s3;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.RequestIds;
@@ -75,7 +74,6 @@ final class S3Gateway implements BlockingHandler {
             RequestIds ids,
             Monitor monitor,
             BucketAutoCreator autoCreator,
-            FileTree files,
             ObjectTree objects,
             Optional<IamCalls> iam) {}
 
@@ -119,7 +117,7 @@ final class S3Gateway implements BlockingHandler {
             return services.monitor
                     .observe(
                             exchange,
-                            () -> services.files.current(
+                            () -> services.objects.files().current(
                                     () -> BucketCacheTree.during(() -> handle(request, exchange, early))),
                             S3Errors::outcome)
                     .header(REQUEST_ID, exchange.id());

@@ -285,7 +285,6 @@ public final class S3Server implements AutoCloseable {
                 server.requestIds(),
                 monitor,
                 config.options().createsBuckets() ? buckets::createIfMissing : (bucket, owner) -> {},
-                files,
                 tree,
                 iamCalls(config, files, identities, authenticator, access, topics, server.environment()));
         server.addComponent(identities

@@ -30,6 +30,8 @@ import dev.kelpfs.wire.kelp.ConditionalCreate;
 import dev.kelpfs.wire.kelp.ConditionalRename;
 import dev.kelpfs.wire.kelp.ContentPiece;
 import dev.kelpfs.wire.kelp.ContentWrite;
+import dev.kelpfs.wire.kelp.DirectoryVersionsRequest;
+import dev.kelpfs.wire.kelp.DirectoryVersionsResponse;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
 import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
@@ -65,8 +67,10 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     private final InstantSource clock;
     private final Executor threads;
     private final Modifications modifications;
+    private final DirectoryVersions versions;
 
     public EntriesService(FilerService.Parts parts, FileWriter files) {
+        this.versions = new DirectoryVersions(parts);
         this.files = files;
         this.entries = new EntryCalls(parts.namespace(), parts.log(), parts.manifestWriter(), parts.clock());
         this.cluster = new ClusterCalls(parts.client(), parts.namespace(), parts.rules(), parts.placement());
@@ -117,6 +121,11 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
                         // The filer cannot revert an entry if data that a client stored is lost, even in relaxed mode.
                         .setSynced(true)
                         .build());
+    }
+
+    @Override
+    public void versions(DirectoryVersionsRequest request, StreamObserver<DirectoryVersionsResponse> out) {
+        CallCompletion.respond(out, () -> versions.read(request));
     }
 
     private EntryOutcome create(ConditionalCreate request) throws StatusException, IOException {

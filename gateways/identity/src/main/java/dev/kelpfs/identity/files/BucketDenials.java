@@ -37,11 +37,13 @@ final class BucketDenials {
 
     private final FileTree files;
     private final InstantSource clock;
-    private final Map<EntryPath, CacheEntry> cached = new ConcurrentHashMap<>();
+    /** Replaced instead of cleared when a bucket changes, so that a read in flight cannot restore a stale entry. */
+    private volatile Map<EntryPath, CacheEntry> cache = new ConcurrentHashMap<>();
 
     BucketDenials(FileTree files, InstantSource clock) {
         this.files = files;
         this.clock = clock;
+        files.addCache(List.of(files.buckets()), () -> cache = new ConcurrentHashMap<>());
     }
 
     /**
@@ -64,6 +66,7 @@ final class BucketDenials {
 
     private CacheEntry cached(EntryPath bucket) {
         Instant now = clock.instant();
+        Map<EntryPath, CacheEntry> cached = cache;
         CacheEntry found = cached.get(bucket);
         if (found != null && now.isBefore(found.expiresAt)) return found;
         if (cached.size() >= MAX_CACHE_SIZE) cached.clear();

@@ -49,7 +49,6 @@ public final class StoredIdentities implements Supplier<Identities> {
     private static final int SIGNING_KEY_BYTES = 32;
 
     private final IdentityRecords records;
-    private final FileTree tree;
     private final IamFiles files;
     private final Identities configured;
     private final InstantSource clock;
@@ -89,7 +88,6 @@ public final class StoredIdentities implements Supplier<Identities> {
     private record VerifiedSession(KeyHolder holder, long expires) {}
 
     private StoredIdentities(FileTree tree, Identities configured, InstantSource clock, CredentialGenerator generator) {
-        this.tree = tree;
         this.files = new IamFiles(tree, clock);
         this.records = new IdentityRecords(tree);
         this.configured = configured;
@@ -112,6 +110,7 @@ public final class StoredIdentities implements Supplier<Identities> {
             FileTree files, Identities configured, InstantSource clock, RandomGenerator random) throws IOException {
         StoredIdentities identities = new StoredIdentities(files, configured, clock, new CredentialGenerator(random));
         IdentityRecords.DIRECTORIES.forEach(directory -> files.watch(directory, identities::reload));
+        files.addCache(IdentityRecords.DIRECTORIES, identities::load);
         if (configured.isEmpty() && identities.records.read().users().getIdentitiesCount() == 0)
             identities.createFirstIdentity();
         identities.load();
@@ -127,18 +126,15 @@ public final class StoredIdentities implements Supplier<Identities> {
     }
 
     /**
-     * Returns the identities including every change that was acknowledged before this call, for callers outside of
-     * {@link FileTree#current}.
+     * Makes the identities reflect every change that was acknowledged before this call. May block.
      *
-     * @throws UncheckedIOException if the filer cannot confirm that
+     * @throws UncheckedIOException if no filer confirms that they are current
      */
-    public Identities current() {
+    public void refresh() {
         try {
-            return tree.current(this::get);
+            records.files().refreshCaches();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (Exception e) {
-            throw new IllegalStateException("failed to read the identities", e);
         }
     }
 

@@ -48,6 +48,7 @@ public final class RequestLimits {
     public static RequestLimits open(FileTree files) throws IOException {
         RequestLimits limits = new RequestLimits(files);
         files.watch(FILE.parent(), limits::reload);
+        files.addCache(List.of(FILE.parent()), limits::load);
         limits.load();
         return limits;
     }
@@ -60,7 +61,7 @@ public final class RequestLimits {
         }
     }
 
-    private void load() throws IOException {
+    private synchronized void load() throws IOException {
         Optional<Entry> file = files.find(FILE);
         S3CircuitBreakerConfig.Builder read = S3CircuitBreakerConfig.newBuilder();
         if (file.isPresent()) {

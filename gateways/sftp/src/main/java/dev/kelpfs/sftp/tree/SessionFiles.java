@@ -9,6 +9,7 @@ import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.open.OpenFile;
 import dev.kelpfs.sftp.tree.SymbolicLinks.ResolvedPath;
+import dev.kelpfs.sftp.user.FilePermissions;
 import dev.kelpfs.sftp.user.FilePermissions.Use;
 import dev.kelpfs.sftp.user.SftpUser;
 import dev.kelpfs.wire.filer.Entry;
@@ -145,8 +146,9 @@ public final class SessionFiles {
         Entry found = resolved.entry().orElseThrow(() -> new NoSuchFileException(userPath(path)));
         if (!EntryMode.isDirectory(found)) throw new FileSystemException(userPath(path), null, "not a directory");
         List<Entry> entries = new ArrayList<>();
+        FilePermissions permissions = user.permissions().snapshot();
         files.list(directory, NameRange.ALL, entry -> {
-            if (user.permissions().allow(Use.SEE, directory.child(entry.getName()))) entries.add(entry);
+            if (permissions.allow(Use.SEE, directory.child(entry.getName()))) entries.add(entry);
             return true;
         });
         return open.addTo(directory, entries);

@@ -12,6 +12,12 @@ import java.util.function.Supplier;
  */
 record CurrentPermissions(Supplier<Optional<FilePermissions>> supplier) implements FilePermissions {
     @Override
+    public FilePermissions snapshot() {
+        Optional<FilePermissions> now = supplier.get();
+        return new CurrentPermissions(() -> now);
+    }
+
+    @Override
     public boolean allow(Use use, EntryPath path) {
         return supplier.get()
                 .filter(permissions -> permissions.allow(use, path))

@@ -95,8 +95,9 @@ public final class SftpUsers {
     }
 
     private Optional<Identity> byAccessKey(String id, String secret) {
+        identities.refresh();
         return identities
-                .current()
+                .get()
                 .holderOf(id)
                 .filter(holder -> MessageDigest.isEqual(holder.key().secret().getBytes(UTF_8), secret.getBytes(UTF_8)))
                 .map(KeyHolder::identity);

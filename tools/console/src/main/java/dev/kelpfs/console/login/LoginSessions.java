@@ -79,6 +79,7 @@ public final class LoginSessions {
     }
 
     private Optional<KeyHolder> holder(String accessKeyId, String token) {
+        identities.refresh();
         try {
             return Optional.of(identities.holderOf(accessKeyId, token));
         } catch (IamException e) {
