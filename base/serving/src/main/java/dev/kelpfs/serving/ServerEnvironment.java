@@ -65,6 +65,14 @@ public record ServerEnvironment(
         return new ServerEnvironment(clock, ticker, random, disk, http, rpc, metrics, value, flags, fatal);
     }
 
+    public ServerEnvironment withFatal(Consumer<String> value) {
+        return new ServerEnvironment(clock, ticker, random, disk, http, rpc, metrics, tls, flags, value);
+    }
+
+    public ServerEnvironment withMetrics(PrometheusRegistry value) {
+        return new ServerEnvironment(clock, ticker, random, disk, http, rpc, value, tls, flags, fatal);
+    }
+
     public ServerEnvironment withFlags(ProcessFlags value) {
         return new ServerEnvironment(clock, ticker, random, disk, http, rpc, metrics, tls, value, fatal);
     }

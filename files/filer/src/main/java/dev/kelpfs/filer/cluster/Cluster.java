@@ -1,7 +1,10 @@
 package dev.kelpfs.filer.cluster;
 
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import dev.kelpfs.filesystem.LocalFiles;
-import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
@@ -59,14 +62,20 @@ public final class Cluster implements AutoCloseable {
     }
 
     /**
-     * Waits a few seconds for the filer, if there is one, to join its group and find a quorum. Gateways need that to
+     * Waits for the filer, if there is one, to join its group and find a quorum. Gateways need that to
      * start.
      *
-     * @throws MetadataUnavailableException if it still cannot serve
+     * @return false if it still cannot serve after the timeout
      */
-    public void awaitMetadata() throws IOException {
+    public boolean awaitMetadata(Duration timeout) throws InterruptedException {
         LocalFiles local = files;
-        if (local != null) local.log().awaitCurrent();
+        try {
+            if (local != null && !local.log().isCurrent())
+                local.log().whenCurrent().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException e) {
+            return false;
+        }
     }
 
     /** Deregisters all servers, which keep serving until {@link #close}. */

@@ -1,5 +1,7 @@
 package dev.kelpfs.filer.rpc;
 
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.namespace.Namespace;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filer.replication.FilerGroup;
@@ -21,8 +23,10 @@ import java.util.concurrent.TimeUnit;
  */
 final class FileLockRouter {
     private static final long RPC_TIMEOUT_SECONDS = 3;
+    private static final EntryPath PROBE_PATH = EntryPath.parse("/etc");
 
     private final Optional<FilerGroup> group;
+    private final Namespace namespace;
     private final RpcChannels channels;
     private final Ticker ticker;
 
@@ -33,14 +37,17 @@ final class FileLockRouter {
     @GuardedBy("this")
     private long term;
 
-    FileLockRouter(Optional<FilerGroup> group, RpcChannels channels, Ticker ticker) {
+    FileLockRouter(Optional<FilerGroup> group, Namespace namespace, RpcChannels channels, Ticker ticker) {
         this.group = group;
+        this.namespace = namespace;
         this.channels = channels;
         this.ticker = ticker;
         this.table = new FileLocks(ticker);
     }
 
     PosixLockResponse handle(PosixLockRequest request) throws IOException, StatusException {
+        // A read fails if another filer has taken over an external store, and with it the locks.
+        if (group.isEmpty()) namespace.find(PROBE_PATH);
         Optional<FilerGroup.Leader> leader = group.isPresent() ? group.get().leader() : Optional.empty();
         if (leader.isEmpty() || leader.get().isSelf()) return LockCalls.file(table(leader), request);
         try {

@@ -154,7 +154,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         this.subscriptions = new SubscriptionCalls(parts.log, parts.ticker, parts.self, parts.isStopping);
         this.values = new KeyValueCalls(parts.store, parts.log);
         this.locks = new LockCalls(parts.locks);
-        this.fileLocks = new FileLockRouter(parts.group, parts.channels, parts.ticker);
+        this.fileLocks = new FileLockRouter(parts.group, parts.namespace, parts.channels, parts.ticker);
         this.log = parts.log;
         this.mounts = new MountRegistry(parts.ticker);
         this.client = parts.client;

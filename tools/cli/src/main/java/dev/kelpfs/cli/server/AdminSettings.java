@@ -84,11 +84,12 @@ final class AdminSettings {
      *
      * @param link receives the one-time login link
      */
-    static Component component(ConsoleConfig config, Consumer<String> link) {
-        return new Component(
+    static Component component(ConsoleConfig config, StandbyFiler filer, Consumer<String> link) {
+        Component local = new Component(
                 KIND,
                 ROLE,
                 context -> started(ConsoleServer.start(config, context.files(), context.environment()), link));
+        return filer.gateway(local, filers -> component(config, filers, link));
     }
 
     /**

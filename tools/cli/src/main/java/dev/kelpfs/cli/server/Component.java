@@ -5,6 +5,7 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -14,27 +15,37 @@ import java.util.function.Consumer;
  * @param role selects the server's certificates from the {@code grpc.<role>} and {@code https.<role>} sections of
  *     {@code security.toml}
  * @param companions in-process clients that are started after the server
+ * @param standby present for a filer whose metadata store may be owned by another filer
  */
-record Component(String kind, String role, ServerFactory factory, List<Companion> companions) {
+record Component(
+        String kind, String role, ServerFactory factory, List<Companion> companions, Optional<StandbyFiler> standby) {
     Component {
         companions = List.copyOf(companions);
+    }
+
+    Component(String kind, String role, ServerFactory factory, List<Companion> companions) {
+        this(kind, role, factory, companions, Optional.empty());
     }
 
     Component(String kind, String role, ServerFactory factory) {
         this(kind, role, factory, List.of());
     }
 
+    Component withFactory(ServerFactory changed) {
+        return new Component(kind, role, changed, companions, standby);
+    }
+
+    Component withCompanion(Companion companion) {
+        return new Component(kind, role, factory, List.of(companion), standby);
+    }
+
     /** Returns a copy of this component that calls the listener once the server has started. */
     Component onStarted(Consumer<Server> listener) {
-        return new Component(
-                kind,
-                role,
-                context -> {
-                    Server server = factory.start(context);
-                    listener.accept(server);
-                    return server;
-                },
-                companions);
+        return withFactory(context -> {
+            Server server = factory.start(context);
+            listener.accept(server);
+            return server;
+        });
     }
 
     /** An in-process client of a server. It starts after that server and is closed before any server. */

@@ -61,10 +61,18 @@ final class ConfigurationReloader implements AutoCloseable {
     /**
      * Registers a started server. If SIGHUP arrived during its startup, applies the reloaded settings to it
      * immediately.
+     *
+     * @return unregisters the server
      */
-    synchronized void add(Consumer<SecuritySettings> applySecurity, Runnable reload) {
-        hooks.add(new ReloadHooks(applySecurity, reload));
+    synchronized AutoCloseable add(Consumer<SecuritySettings> applySecurity, Runnable reload) {
+        ReloadHooks added = new ReloadHooks(applySecurity, reload);
+        hooks.add(added);
         if (latest != null) applySecurity.accept(latest);
+        return () -> remove(added);
+    }
+
+    private synchronized void remove(ReloadHooks stopped) {
+        hooks.remove(stopped);
     }
 
     /** Reloads the settings. Called on SIGHUP. */

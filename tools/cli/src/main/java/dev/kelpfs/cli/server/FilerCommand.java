@@ -122,8 +122,8 @@ public final class FilerCommand implements ServingCommand {
                 flags.text("dataCenter"),
                 flags.text("rack"),
                 flags.isOn("allowUntrustedRemoteEndpoints")));
-        Component filer = FilerNotifications.of(new Component(ROLE, ROLE, new StandbyFiler(config)), configuration);
-        List<Component> components = new ArrayList<>(List.of(filer));
+        StandbyFiler filer = new StandbyFiler(config);
+        List<Component> components = new ArrayList<>(List.of(FilerNotifications.of(filer.component(), configuration)));
         ScopedFlags s3Flags = new ScopedFlags(invocation.flags(), ServerCommand.S3);
         if (flags.isOn("s3")) {
             S3Config s3 = S3Settings.config(
@@ -131,23 +131,27 @@ public final class FilerCommand implements ServingCommand {
                     configuration,
                     invocation.context(),
                     hosts.of(s3Flags).settings(s3Flags, 0, security));
-            components.add(S3Settings.component(s3, invocation.context().out()));
+            components.add(S3Settings.component(s3, filer, invocation.context().out()));
         }
         if (flags.isOn("webdav")) {
-            components.add(WebDavSettings.component(WebDavSettings.config(
-                    new ScopedFlags(invocation.flags(), ServerCommand.WEBDAV),
-                    invocation.context(),
-                    hosts,
-                    security,
-                    S3Settings.identities(s3Flags, invocation.context()))));
+            components.add(WebDavSettings.component(
+                    WebDavSettings.config(
+                            new ScopedFlags(invocation.flags(), ServerCommand.WEBDAV),
+                            invocation.context(),
+                            hosts,
+                            security,
+                            S3Settings.identities(s3Flags, invocation.context())),
+                    filer));
         }
         if (flags.isOn("sftp")) {
-            components.add(SftpSettings.component(SftpSettings.config(
-                    new ScopedFlags(invocation.flags(), ServerCommand.SFTP),
-                    invocation.context(),
-                    hosts,
-                    security,
-                    S3Settings.identities(s3Flags, invocation.context()))));
+            components.add(SftpSettings.component(
+                    SftpSettings.config(
+                            new ScopedFlags(invocation.flags(), ServerCommand.SFTP),
+                            invocation.context(),
+                            hosts,
+                            security,
+                            S3Settings.identities(s3Flags, invocation.context())),
+                    filer));
         }
         return components;
     }

@@ -34,11 +34,11 @@ final class FilerNotifications {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }
         if (queues.isEmpty()) return filer;
-        return new Component(filer.kind(), filer.role(), filer.factory(), List.of((server, environment) -> {
+        return filer.withCompanion((server, environment) -> {
             Notifications notifications = start(server, queues, environment);
             FollowerMetrics.register(environment.metrics(), notifications::status);
             return notifications;
-        }));
+        });
     }
 
     private static Notifications start(Server server, List<NotificationQueue> queues, ServerEnvironment environment)

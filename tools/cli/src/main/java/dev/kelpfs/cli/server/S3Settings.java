@@ -221,11 +221,12 @@ final class S3Settings {
     }
 
     /** Creates a gateway that uses the in-process filer, which must be started first. */
-    static Component component(S3Config config, PrintStream out) {
-        return new Component(
+    static Component component(S3Config config, StandbyFiler filer, PrintStream out) {
+        Component local = new Component(
                 "S3 gateway",
                 ROLE,
                 context -> started(S3Server.start(config, context.files(), context.environment()), config, out));
+        return filer.gateway(local, filers -> component(config, filers, out));
     }
 
     /**

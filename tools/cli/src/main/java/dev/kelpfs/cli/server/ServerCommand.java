@@ -106,19 +106,26 @@ public final class ServerCommand implements ServingCommand {
         List<Component> components = new ArrayList<>();
         settings.master().map(MasterCommand::component).ifPresent(components::add);
         settings.volume().map(VolumeCommand::component).ifPresent(components::add);
-        Optional<Component> filer =
-                settings.filer().map(config -> new Component("filer", "filer", new StandbyFiler(config)));
-        if (filer.isPresent()) components.add(FilerNotifications.of(filer.get(), configuration));
+        Optional<StandbyFiler> filer = settings.filer().map(StandbyFiler::new);
+        if (filer.isPresent()) components.add(FilerNotifications.of(filer.get().component(), configuration));
+        // Every gateway implies a filer.
         AtomicReference<Optional<URI>> gateway = new AtomicReference<>(Optional.empty());
         settings.s3()
-                .map(config -> S3Settings.component(config, invocation.context().out())
+                .map(config -> S3Settings.component(
+                                config,
+                                filer.orElseThrow(),
+                                invocation.context().out())
                         .onStarted(started -> gateway.set(Optional.of(URI.create(S3Settings.url(started, config))))))
                 .ifPresent(components::add);
-        settings.webDav().map(WebDavSettings::component).ifPresent(components::add);
-        settings.sftp().map(SftpSettings::component).ifPresent(components::add);
+        settings.webDav()
+                .map(config -> WebDavSettings.component(config, filer.orElseThrow()))
+                .ifPresent(components::add);
+        settings.sftp()
+                .map(config -> SftpSettings.component(config, filer.orElseThrow()))
+                .ifPresent(components::add);
         AtomicReference<String> link = new AtomicReference<>("");
         settings.console(gateway::get)
-                .map(config -> AdminSettings.component(config, link::set))
+                .map(config -> AdminSettings.component(config, filer.orElseThrow(), link::set))
                 .ifPresent(components::add);
         FlagValues flags = invocation.flags();
         boolean isS3Secure = !flags.text("s3.cert.file").isEmpty() && flags.integer("s3.port.https") == 0;

@@ -8,18 +8,14 @@ import dev.kelpfs.cli.logging.Severity;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.filer.cluster.Cluster;
 import dev.kelpfs.http.HttpRuntime;
-import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
-import dev.kelpfs.namespace.store.external.DatabaseInUseException;
 import dev.kelpfs.rpc.ProcessFlags;
 import dev.kelpfs.rpc.RpcRuntime;
-import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,8 +36,7 @@ final class ServerProcess implements AutoCloseable {
     private static final int MAX_HTTP_LOOPS = 32;
 
     private static final int RPC_LOOPS = 2;
-    /** Interval at which a standby filer checks whether the active filer has released the database. */
-    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration STOP_POLL_INTERVAL = Duration.ofSeconds(2);
 
     private final ProcessContext context;
     private final ServingCommand command;
@@ -53,7 +48,9 @@ final class ServerProcess implements AutoCloseable {
     private final boolean receivesHup;
 
     private final Cluster cluster = new Cluster();
-    private final Deque<AutoCloseable> companions = new ArrayDeque<>();
+    /** The components in start order. */
+    private final List<RunningComponent> components = new ArrayList<>();
+
     private final AtomicBoolean failed = new AtomicBoolean();
     private final FutureTask<Runtimes> runtimes;
 
@@ -99,9 +96,7 @@ final class ServerProcess implements AutoCloseable {
                 ReportedFlags.of(command.name(), invocation))) {
             // Validate all settings before starting any server, so that an invalid flag for one server does not leave
             // another server's files behind.
-            for (Component component : command.components(invocation, configuration.initial())) {
-                if (!process.start(component)) break;
-            }
+            process.start(command.components(invocation, configuration.initial()));
             return process.awaitStop();
         }
     }
@@ -142,15 +137,49 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /**
-     * Starts a component. If another filer owns the metadata in the same database, waits on standby and takes over once
-     * that filer stops.
-     *
-     * @return false if a stop was requested before the component started
+     * Starts the components in order. If there is a filer that shares its database with others, this also keeps it and
+     * its gateways running, and returns only once a stop is requested.
      */
-    private boolean start(Component component) throws StartException {
-        if (cluster.members().isEmpty()) logBanner();
+    private void start(List<Component> all) throws StartException {
+        logBanner();
+        for (Component component : all)
+            components.add(new RunningComponent(component, cluster, reloader, environment(component)));
+        for (int i = 0; i < components.size(); i++) {
+            RunningComponent next = components.get(i);
+            if (next.component().standby().isPresent()) {
+                runWithFailover(next, components.subList(i + 1, components.size()));
+                return;
+            }
+            try {
+                if (!awaitMetadata()) return;
+                next.start();
+            } catch (IOException | IllegalArgumentException failure) {
+                throw startFailure(next.component(), failure);
+            }
+        }
+    }
+
+    /**
+     * Waits until the filer in this process, if one has started, can serve its gateways. The filer logs what it is
+     * waiting for.
+     *
+     * @return false if a stop was requested first
+     */
+    private boolean awaitMetadata() {
+        try {
+            while (!cluster.awaitMetadata(STOP_POLL_INTERVAL)) {
+                if (context.signals().awaitStop(Duration.ofMillis(1))) return false;
+            }
+            return true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    private ServerEnvironment environment(Component component) {
         Runtimes shared = awaitRuntimes();
-        ServerEnvironment environment = new ServerEnvironment(
+        return new ServerEnvironment(
                 context.clock(),
                 context.ticker(),
                 context.random().get(),
@@ -161,47 +190,21 @@ final class ServerProcess implements AutoCloseable {
                 configuration.tls(component.role()),
                 flags,
                 this::fail);
-        try {
-            Optional<Server> server = startWhenFree(component, environment);
-            if (server.isEmpty()) return false;
-            reloader.add(server.get()::updateSecurity, server.get()::reload);
-            for (Component.Companion companion : component.companions())
-                companions.push(companion.start(server.get(), environment));
-            return true;
-        } catch (IOException | IllegalArgumentException failure) {
-            String reason = ScopedFlags.rename(String.valueOf(failure.getMessage()), component.role(), command.flags());
-            throw new StartException("failed to start the " + component.kind() + ": " + reason, failure);
-        }
     }
 
-    private Optional<Server> startWhenFree(Component component, ServerEnvironment environment) throws IOException {
-        String problem = "";
-        while (true) {
-            try {
-                cluster.awaitMetadata();
-                return Optional.of(
-                        cluster.add(component.factory(), () -> environment).server());
-            } catch (IOException failure) {
-                // While on standby, tolerate temporary database outages too.
-                if (problem.isEmpty()
-                        && !(failure instanceof DatabaseInUseException
-                                || failure instanceof MetadataUnavailableException)) throw failure;
-                String reason = String.valueOf(failure.getMessage());
-                if (!reason.equals(problem))
-                    LOG.warn(
-                            "this {} is on standby and will start serving when possible: {}", component.kind(), reason);
-                problem = reason;
-                if (isStopRequested()) return Optional.empty();
-            }
-        }
+    private StartException startFailure(Component component, Exception failure) {
+        String reason = ScopedFlags.rename(String.valueOf(failure.getMessage()), component.role(), command.flags());
+        return new StartException("failed to start the " + component.kind() + ": " + reason, failure);
     }
 
-    private boolean isStopRequested() {
-        try {
-            return context.signals().awaitStop(RETRY_INTERVAL);
+    private void runWithFailover(RunningComponent filer, List<RunningComponent> gateways) throws StartException {
+        try (FilerFailover failover = new FilerFailover(filer, gateways, context.ticker(), this::startFailure)) {
+            failover.start();
+            do {
+                failover.check();
+            } while (!context.signals().awaitStop(FilerFailover.INTERVAL));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return true;
         }
     }
 
@@ -238,23 +241,19 @@ final class ServerProcess implements AutoCloseable {
     @Override
     public void close() {
         reloader.close();
-        while (!companions.isEmpty()) close(companions.pop());
+        components.reversed().forEach(RunningComponent::stopCompanions);
         // A volume server keeps serving for a few seconds after leaving the cluster. Have the master step down first,
         // in case the process is killed during that delay.
         if (stoppingAfterStart) cluster.leave();
-        cluster.close();
+        // Not in the cluster's order: a filer that was on standby has started after its gateways.
+        for (RunningComponent running : components.reversed()) {
+            running.stop();
+            running.component().standby().ifPresent(StandbyFiler::close);
+        }
         Runtimes shared = awaitRuntimes();
         shared.rpc().close();
         shared.http().close();
         if (stoppingAfterStart) LOG.info("stopped");
-    }
-
-    private static void close(AutoCloseable companion) {
-        try {
-            companion.close();
-        } catch (Exception e) {
-            LOG.warn("a component did not shut down cleanly", e);
-        }
     }
 
     private static int cores() {

@@ -104,8 +104,10 @@ final class SftpSettings {
     }
 
     /** Creates an SFTP server that uses the in-process filer, which must be started first. */
-    static Component component(SftpConfig config) {
-        return new Component(KIND, ROLE, context -> SftpServer.start(config, context.files(), context.environment()));
+    static Component component(SftpConfig config, StandbyFiler filer) {
+        Component local =
+                new Component(KIND, ROLE, context -> SftpServer.start(config, context.files(), context.environment()));
+        return filer.gateway(local, filers -> component(config, filers));
     }
 
     /**

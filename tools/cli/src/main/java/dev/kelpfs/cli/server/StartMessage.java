@@ -42,27 +42,22 @@ final class StartMessage {
         for (int i = 0; i < components.size(); i++) {
             boolean isLast = i == components.size() - 1;
             Component component = components.get(i);
-            announced.add(new Component(
-                    component.kind(),
-                    component.role(),
-                    context -> {
-                        Server server = component.factory().start(context);
-                        boolean isSecure = component.kind().equals("S3 gateway")
-                                ? isS3Secure
-                                : context.environment().tls().http().isPresent();
-                        message.started(
-                                component.kind(),
-                                (isSecure ? "https://" : "http://")
-                                        + server.address().http(),
-                                isLast);
-                        return server;
-                    },
-                    component.companions()));
+            announced.add(component.withFactory(context -> {
+                Server server = component.factory().start(context);
+                boolean isSecure = component.kind().equals("S3 gateway")
+                        ? isS3Secure
+                        : context.environment().tls().http().isPresent();
+                message.started(
+                        component.kind(),
+                        (isSecure ? "https://" : "http://") + server.address().http(),
+                        isLast);
+                return server;
+            }));
         }
         return announced;
     }
 
-    private void started(String kind, String address, boolean isLast) {
+    private synchronized void started(String kind, String address, boolean isLast) {
         addresses.put(kind, kind.equals("SFTP server") ? address.replaceFirst("https?", "sftp") : address);
         if (!isLast) return;
         out.println("ready");

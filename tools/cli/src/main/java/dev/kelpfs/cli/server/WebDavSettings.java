@@ -90,8 +90,10 @@ final class WebDavSettings {
     }
 
     /** Creates a WebDAV server that uses the in-process filer, which must be started first. */
-    static Component component(WebDavConfig config) {
-        return new Component(KIND, ROLE, context -> WebDavServer.start(config, context.files(), context.environment()));
+    static Component component(WebDavConfig config, StandbyFiler filer) {
+        Component local = new Component(
+                KIND, ROLE, context -> WebDavServer.start(config, context.files(), context.environment()));
+        return filer.gateway(local, filers -> component(config, filers));
     }
 
     /**
