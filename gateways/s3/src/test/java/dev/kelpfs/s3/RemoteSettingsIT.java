@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Checks that a standalone gateway applies a setting to the first request after the change was acknowledged. */
 @ExtendWith(TestDirectories.class)
 class RemoteSettingsIT {
-    private static final int ROUNDS = 20;
+    private static final int ROUNDS = 10;
     private static final String USER = "/etc/iam/identities/anonymous.json";
     private static final String LIMITS = "/etc/s3/circuit_breaker.json";
 

@@ -142,6 +142,8 @@ final class DavHandler implements BlockingHandler {
      * @throws FilerException if the filer failed or the outcome is unknown
      */
     private static HttpException toHttpException(FilerException failed) throws FilerException {
+        // A failed or fenced metadata store may have applied the change, and a 4xx status would deny that.
+        if (failed.reason() == FilerException.Reason.REJECTED && !failed.changedNothing()) throw failed;
         String reason = failed.explanation();
         return switch (failed.reason()) {
             case NOT_FOUND -> new HttpException(404, reason);

@@ -7,6 +7,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.s3.monitoring.Monitor.Outcome;
 import dev.kelpfs.s3.operation.S3Operation;
+import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
@@ -107,7 +108,7 @@ public final class RejectedRequests implements Monitor.Listener, AutoCloseable {
                 RejectedRequest next = queue.take();
                 try {
                     store(next);
-                } catch (IOException e) {
+                } catch (IOException | S3Exception e) {
                     LOG.debug("failed to store rejected request {}: {}", next.id, e.getMessage());
                 }
             }

@@ -92,6 +92,8 @@ public final class S3FileTree extends ForwardingFileTree {
      * @throws FilerException if the outcome of the change is unknown
      */
     private static S3Exception toS3Exception(FilerException failed) throws FilerException {
+        // A failed or fenced metadata store may have applied the change, and a 4xx status would deny that.
+        if (failed.reason() == FilerException.Reason.REJECTED && !failed.changedNothing()) throw failed;
         String reason = failed.explanation();
         return switch (failed.reason()) {
             case NOT_FOUND -> S3Error.NO_SUCH_KEY.failure();
