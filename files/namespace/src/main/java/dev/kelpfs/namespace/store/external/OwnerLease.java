@@ -2,6 +2,7 @@ package dev.kelpfs.namespace.store.external;
 
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.RowChange;
+import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -178,7 +179,7 @@ final class OwnerLease {
     }
 
     private IOException ended() {
-        return new IOException("fenced: another filer now owns the metadata store " + database);
+        return new MetadataUnavailableException("fenced: another filer now owns the metadata store " + database);
     }
 
     private boolean isExpired() {
