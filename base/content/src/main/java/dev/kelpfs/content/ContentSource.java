@@ -16,7 +16,7 @@ public interface ContentSource extends AutoCloseable {
 
     /**
      * Returns {@code count} bytes starting at offset {@code from}, or fewer at the end of the content. Intended only
-     * for inspecting a few bytes: checksums might not be verified.
+     * for inspecting a few bytes.
      */
     default byte[] peek(long from, int count) throws IOException, InterruptedException {
         return CollectingSink.collect(this, from, (int) Math.min(count, bytes() - from));

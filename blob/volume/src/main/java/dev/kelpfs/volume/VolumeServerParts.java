@@ -17,6 +17,7 @@ import dev.kelpfs.storage.MinFreeSpace;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.storage.StoreOptions;
+import dev.kelpfs.storage.volume.BlockChecksumCache;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.volume.admin.AdministrationService;
 import dev.kelpfs.volume.admin.BatchDeletes;
@@ -82,6 +83,9 @@ import org.slf4j.LoggerFactory;
 /** Creates and wires the components of a volume server. Confined to the thread that starts the server. */
 final class VolumeServerParts {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeServerParts.class);
+
+    /** Block checksums may use one byte in this many of the heap. */
+    private static final int HEAP_PER_CHECKSUM_BYTE = 32;
 
     private final VolumeServerConfig config;
     private final ServerBuilder server;
@@ -229,8 +233,10 @@ final class VolumeServerParts {
                 environment.tls().outgoing()));
         ImageProcessor images = server.addComponent(new ImageProcessor(
                 config.limits().imageMemoryBytes(), config.limits().downloadWait()));
+        BlockChecksumCache checksums =
+                new BlockChecksumCache(Runtime.getRuntime().maxMemory() / HEAP_PER_CHECKSUM_BYTE);
         return new FileServices(
-                new FileServices.Volumes(store, ecVolumes, healing, directories.toList()),
+                new FileServices.Volumes(store, ecVolumes, checksums, healing, directories.toList()),
                 new FileServices.Access(access.whiteList(), access.volumeWrites(), access.volumeReads()),
                 new FileServices.Limits(
                         config.limits().fileBytes(),

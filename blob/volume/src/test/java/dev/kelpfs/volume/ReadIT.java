@@ -310,7 +310,7 @@ class ReadIT {
 
     @ParameterizedTest
     @ValueSource(ints = {1_000, 300_000, 3_000_000})
-    void fullReadNeverReturnsCorruptData(int bytes) throws Exception {
+    void neverReturnsCorruptData(int bytes) throws Exception {
         byte[] data = Seed.announced("damage").bytes(bytes);
         server.put(FILE, data);
         server.put("/3,02637037d6", LETTERS);
@@ -321,19 +321,14 @@ class ReadIT {
         Files.write(dat, volume);
         server = RunningServer.start(directory);
 
-        if (bytes <= 1 << 20) {
-            HttpResponse<byte[]> response = server.get(FILE);
-            assertThat(response.statusCode()).isEqualTo(500);
+        for (String range : new String[] {"0-", bytes / 2 + "-" + bytes / 2, "0-9," + bytes / 2 + "-"}) {
+            HttpResponse<byte[]> response = server.get(FILE, "Range", "bytes=" + range);
+            assertThat(response.statusCode()).as(range).isEqualTo(500);
             assertThat(new String(response.body(), StandardCharsets.UTF_8))
                     .contains("corrupt")
                     .doesNotContain(directory.toString(), "3.dat");
-        } else {
-            String raw = server.raw("GET " + FILE + " HTTP/1.1\r\nHost: x\r\n\r\n");
-            assertThat(raw).contains("Content-Length: " + bytes);
-            assertThat(raw.length() - raw.indexOf("\r\n\r\n") - 4)
-                    .as("response is truncated")
-                    .isLessThan(bytes);
         }
+        assertThat(server.get(FILE).statusCode()).isEqualTo(500);
         assertThat(server.get("/3,02637037d6").body()).isEqualTo(LETTERS);
     }
 

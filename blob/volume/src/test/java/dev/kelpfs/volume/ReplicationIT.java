@@ -469,6 +469,32 @@ class ReplicationIT {
         }
     }
 
+    /** The corruption is found only after the response has begun, because the record was intact when last read. */
+    @Test
+    void takesCorruptBlockFromOtherReplicaDuringResponse() throws Exception {
+        for (int count : new int[] {100, 100_000, MIB}) {
+            byte[] data = new Seed(count).bytes(3 * MIB);
+            assertThat(first.put(path(count), data).statusCode()).isEqualTo(201);
+            assertThat(first.get(path(count)).body()).isEqualTo(data);
+            corrupt(directory.resolve("first").resolve("3.dat"), data);
+            int end = data.length / 2 + 7;
+            assertThat(first.get(path(count), "Range", "bytes=" + (end - count) + "-" + (end - 1))
+                            .body())
+                    .isEqualTo(Arrays.copyOfRange(data, end - count, end));
+        }
+    }
+
+    @Test
+    void readsCorruptChunkFromOtherReplica() throws Exception {
+        byte[] data = new Seed(3).bytes(300_000);
+        assertThat(first.put(FILE, data).statusCode()).isEqualTo(201);
+        String manifest = "{\"size\":300000,\"chunks\":[{\"fid\":\"" + FILE.substring(1) + "\",\"size\":300000}]}";
+        first.put("/3,0d37037d61?cm=true", manifest.getBytes(StandardCharsets.US_ASCII));
+        corrupt(directory.resolve("first").resolve("3.dat"), data);
+        assertThat(first.get("/3,0d37037d61", "Range", "bytes=149990-150009").body())
+                .isEqualTo(Arrays.copyOfRange(data, 149_990, 150_010));
+    }
+
     @Test
     void deletesCorruptFileOnAllReplicas() throws Exception {
         byte[] data = new Seed(9).bytes(100);

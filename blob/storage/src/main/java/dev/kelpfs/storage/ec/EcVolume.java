@@ -21,6 +21,7 @@ public final class EcVolume {
     private final StripeLayout layout;
     private final ShardIndex index;
     private final DeletionJournal journal;
+    private final Object identity = new Object();
     private final AtomicReferenceArray<@Nullable ShardFile> shards = new AtomicReferenceArray<>(ShardRatio.MAX_SHARDS);
 
     EcVolume(
@@ -161,6 +162,10 @@ public final class EcVolume {
     @Nullable
     ShardFile shard(int number) {
         return shards.get(number);
+    }
+
+    Object identity() {
+        return identity;
     }
 
     DeletionJournal journal() {

@@ -43,6 +43,11 @@ public final class StripedRecords implements RecordFile {
     }
 
     @Override
+    public Object identity() {
+        return volume.identity();
+    }
+
+    @Override
     public void release() {
         // Nothing to release: each read acquires the shards it needs.
     }

@@ -28,6 +28,7 @@ final class FileGeneration implements RecordFile {
     /** The compaction revision, incremented by each vacuum. */
     final int revision;
 
+    private final Object identity = new Object();
     private final Executor diskThreads;
 
     /** The timestamp order of the index rows; null until determined. */
@@ -76,6 +77,11 @@ final class FileGeneration implements RecordFile {
     @Override
     public int revision() {
         return revision;
+    }
+
+    @Override
+    public Object identity() {
+        return identity;
     }
 
     AppendTimes.@Nullable Order order() {

@@ -18,8 +18,7 @@ import java.nio.file.Path;
  * A needle found in the index. Keeps the volume's files open until it is closed. Not thread-safe.
  *
  * <p>To read a small record, pass a buffer of {@link #recordBytes()} to {@link #readNow}; if that returns false, call
- * {@link #read} on a thread that may block; then call {@link #parse}. For a large record, call {@link #readMetadata},
- * then {@link #readData} repeatedly.
+ * {@link #read} on a thread that may block; then call {@link #parse}. For a large record, use {@link #data}.
  */
 public final class FoundNeedle implements AutoCloseable {
     private final DeviceWatch device;
@@ -42,6 +41,18 @@ public final class FoundNeedle implements AutoCloseable {
         this.keyBits = keyBits;
         this.offset = IndexEntry.offset(entry);
         this.bodyBytes = Math.abs(IndexEntry.bodyBytes(entry));
+    }
+
+    /**
+     * Where a record is stored. Two locations are equal only for the same record in the same open file, so an overwrite,
+     * a vacuum or a remount changes the location.
+     *
+     * @param file see {@link RecordFile#identity}
+     */
+    public record Location(Object file, long offset) {}
+
+    public Location location() {
+        return new Location(file.identity(), offset);
     }
 
     /** Returns the total length of the record. */
@@ -144,8 +155,7 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Reads the record's metadata; may block. The checksum is not verified: callers that stream the data must compute
-     * the checksum and compare it with {@link NeedleMetadata#checksum()}, which may be in plain or legacy form.
+     * Reads the record's metadata without verifying its data; may block.
      *
      * @throws CorruptRecordException if the record is corrupt
      */
@@ -181,19 +191,24 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Reads as much data as fits in the buffer, starting at {@code dataOffset}; may block. The caller must not read
-     * past {@link NeedleMetadata#dataBytes()}.
+     * Reads the record's metadata and opens its data for range reads; may block.
      *
-     * @return the number of bytes read, at least 1
-     * @throws CorruptRecordException on a premature end of file
+     * @throws CorruptRecordException if the metadata is corrupt
      */
-    public int readData(ByteBuffer target, long dataOffset) throws IOException {
-        if (dataOffset + target.remaining() > bodyBytes)
-            throw new IllegalArgumentException("read at offset " + dataOffset + " extends past the data");
-        int bytesRead = device.guarded(() -> file.data().read(target, dataAt() + dataOffset));
-        if (bytesRead <= 0)
-            throw new CorruptRecordException(file.path(), offset, "unexpected end of file inside the data");
-        return bytesRead;
+    public VerifiedData data(BlockChecksumCache cache) throws IOException {
+        return new VerifiedData(this, readMetadata(), cache);
+    }
+
+    /** Fills the buffer with unverified data; may block. */
+    void readData(ByteBuffer target, long dataOffset) throws IOException {
+        device.guarded(() -> {
+            RecordReader.readFully(file.data(), file.path(), target, dataAt() + dataOffset, offset);
+            return target;
+        });
+    }
+
+    CorruptRecordException corruption(String problem) {
+        return new CorruptRecordException(file.path(), offset, problem);
     }
 
     /** Returns whether this file may support {@link #sendData}. */
@@ -202,9 +217,9 @@ public final class FoundNeedle implements AutoCloseable {
     }
 
     /**
-     * Sends record data to a non-blocking socket using zero-copy I/O. May block on the disk unless the data was just
-     * read. May be called while another thread is reading. See {@link #readData} for the arguments and
-     * {@link DiskFile#send} for the return value.
+     * Sends record data to a non-blocking socket using zero-copy I/O. The caller must have just read the same range
+     * through {@link #data}, which verifies it and loads it into the page cache. May be called while another thread is
+     * reading. See {@link DiskFile#send} for the return value.
      */
     public long sendData(int socket, long dataOffset, long bytes) throws IOException {
         if (dataOffset + bytes > bodyBytes)

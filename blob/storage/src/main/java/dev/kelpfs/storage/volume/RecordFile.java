@@ -16,6 +16,12 @@ public interface RecordFile {
     /** Returns the volume's compaction revision. */
     int revision();
 
+    /**
+     * Returns a token that is the same object for as long as each offset keeps its record. It references nothing, so
+     * caches may hold it after the file is closed.
+     */
+    Object identity();
+
     /** Called when the reader has finished. */
     void release();
 }

@@ -18,8 +18,10 @@ import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.throttle.Sleeper;
 import dev.kelpfs.storage.volume.AppendResult;
+import dev.kelpfs.storage.volume.BlockChecksumCache;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
+import dev.kelpfs.storage.volume.VerifiedData;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeContext;
 import dev.kelpfs.storage.volume.VolumeOpener;
@@ -161,12 +163,13 @@ class VacuumPiecewiseReadTest {
     private void check(Volume volume, int key, int firstBytes, int swaps) throws IOException {
         if (!(volume.find(new NeedleKey(key)) instanceof FindResult.Hit hit)) return;
         try (hit) {
-            NeedleMetadata metadata = hit.needle().readMetadata();
+            VerifiedData record = hit.needle().data(new BlockChecksumCache(0));
+            NeedleMetadata metadata = record.metadata();
             ByteBuffer data = ByteBuffer.allocate(metadata.dataBytes());
             int piece = Math.max(firstBytes, 8_192);
             while (data.hasRemaining()) {
                 data.limit(Math.min(data.capacity(), data.position() + piece));
-                hit.needle().readData(data, data.position());
+                record.read(data, data.position());
                 data.limit(data.capacity());
                 if (swaps == 0 || data.position() > piece) continue;
                 if (!awaitSwaps(volume, hit.needle().revision() + swaps)) return;

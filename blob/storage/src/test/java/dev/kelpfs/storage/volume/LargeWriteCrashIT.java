@@ -151,7 +151,7 @@ class LargeWriteCrashIT {
             FoundNeedle needle = hit.needle();
             assertThat(needle.readMetadata().dataBytes()).isEqualTo(large.length);
             ByteBuffer end = ByteBuffer.allocate(100);
-            assertThat(needle.readData(end, large.length - 100)).isEqualTo(100);
+            needle.data(new BlockChecksumCache(0)).read(end, large.length - 100);
             assertThat(end.array()).isEqualTo(Arrays.copyOfRange(large, large.length - 100, large.length));
             assertThat(needle.verify().dataBytes()).isEqualTo(large.length);
         }

@@ -220,7 +220,8 @@ class VolumeTest {
             ByteBuffer all = ByteBuffer.allocate(metadata.dataBytes());
             while (all.hasRemaining()) {
                 ByteBuffer piece = all.slice(all.position(), Math.min(700_001, all.remaining()));
-                all.position(all.position() + hit.needle().readData(piece, all.position()));
+                hit.needle().data(new BlockChecksumCache(0)).read(piece, all.position());
+                all.position(all.position() + piece.capacity());
             }
             assertThat(all.array()).isEqualTo(large);
         }

@@ -1,14 +1,22 @@
 package dev.kelpfs.volume.ec;
 
 import dev.kelpfs.core.NeedleKey;
+import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.storage.ec.EcVolume;
+import dev.kelpfs.storage.ec.ShardBits;
 import dev.kelpfs.storage.ec.ShardSource;
+import dev.kelpfs.storage.ec.StripeLayout;
 import dev.kelpfs.storage.ec.StripedRecords;
 import dev.kelpfs.storage.index.IndexEntry;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.volume.DeviceWatch;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import java.io.IOException;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads and deletes files in one erasure-coded volume. Thread-safe. */
 public final class ErasureCodedVolume {
@@ -71,18 +79,56 @@ public final class ErasureCodedVolume {
     }
 
     /**
-     * Like {@link #find}, but for a file with a corrupt record: reconstructs it from the other shards and schedules a
-     * repair of the corrupt shard.
+     * Like {@link #find}, but for a file with a corrupt record: reads it without the corrupt shards and schedules their
+     * repair.
+     *
+     * @throws CorruptRecordException if the record cannot be reconstructed
      */
     public Optional<FoundNeedle> findReconstructed(NeedleKey key) throws IOException {
         long entry = volume.find(key.bits());
-        if (IndexEntry.isLive(entry)) {
-            healing.suspect(
-                    volume,
-                    IndexEntry.offset(entry),
-                    volume.parameters().version().recordBytes(IndexEntry.bodyBytes(entry)));
+        if (!IndexEntry.isLive(entry)) return Optional.empty();
+        long bytes = volume.parameters().version().recordBytes(IndexEntry.bodyBytes(entry));
+        int recordShards = 0;
+        for (StripeLayout.Range range : volume.layout().ranges(IndexEntry.offset(entry), bytes))
+            recordShards |= 1 << range.shard();
+        CorruptRecordException failure = null;
+        int suspects = recordShards;
+        try {
+            for (int excluded : exclusions(recordShards)) {
+                Optional<FoundNeedle> found = found(lookup(key, entry, reads.without(volume, key.bits(), excluded)));
+                try {
+                    found.orElseThrow().verify();
+                    suspects = excluded;
+                    return found;
+                } catch (CorruptRecordException e) {
+                    failure = e;
+                } catch (DeletedElsewhereException e) {
+                    throw e;
+                } catch (IOException e) {
+                    // If no single shard can be spared, further attempts would only repeat the timeouts.
+                    if (failure == null || Integer.bitCount(excluded) == 1) throw e;
+                }
+            }
+            throw Objects.requireNonNull(failure);
+        } finally {
+            healing.suspect(volume, suspects);
         }
-        return found(lookup(key, entry, reads.reconstructed(volume, key.bits(), 0)));
+    }
+
+    /**
+     * Returns the sets of shards to try a read without, most likely first. The record's checksum does not identify the
+     * corrupt shard, and reconstructing an intact shard from a corrupt one spreads the corruption. Shards outside the
+     * record are candidates too, because they are used to reconstruct a missing or corrupt one.
+     */
+    private List<Integer> exclusions(int recordShards) {
+        ShardRatio ratio = volume.parameters().ratio();
+        int parity = ratio.total() - ratio.data();
+        Set<Integer> masks = new LinkedHashSet<>();
+        for (int shard : ShardBits.numbers(recordShards)) masks.add(1 << shard);
+        if (Integer.bitCount(recordShards) <= parity) masks.add(recordShards);
+        int base = Integer.bitCount(recordShards) < parity ? recordShards : 0;
+        for (int shard : ShardBits.numbers(ratio.allBits() & ~recordShards)) masks.add(base | 1 << shard);
+        return List.copyOf(masks);
     }
 
     private static Optional<FoundNeedle> found(Lookup lookup) {

@@ -9,7 +9,6 @@ import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.ec.ShardCheck;
 import dev.kelpfs.storage.ec.ShardCheck.CorruptBlock;
 import dev.kelpfs.storage.ec.ShardSource;
-import dev.kelpfs.storage.ec.StripeLayout;
 import dev.kelpfs.storage.throttle.ByteRateLimiter;
 import dev.kelpfs.storage.throttle.Sleeper;
 import dev.kelpfs.storage.throttle.WorkCancelledException;
@@ -136,13 +135,11 @@ final class ShardHealing {
     }
 
     /**
-     * Asynchronously checks the shards that contain a corrupt record, including those on other servers.
+     * Asynchronously checks shards that may be corrupt, including those on other servers.
      *
-     * @param offset the record's offset in the data file
+     * @param shards a non-empty bit mask
      */
-    void suspect(EcVolume volume, long offset, long bytes) {
-        int shards = 0;
-        for (StripeLayout.Range range : volume.layout().ranges(offset, bytes)) shards |= 1 << range.shard();
+    void suspect(EcVolume volume, int shards) {
         synchronized (suspects) {
             Integer others = suspects.get(volume.id());
             suspects.put(volume.id(), shards | (others == null ? 0 : others));

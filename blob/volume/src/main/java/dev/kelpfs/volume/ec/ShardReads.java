@@ -69,6 +69,29 @@ final class ShardReads {
         };
     }
 
+    /**
+     * Like {@link #source}, but never reads the given shards, neither directly nor to reconstruct another.
+     *
+     * @param excludedBits bit mask of the shards not to use
+     */
+    ShardSource without(EcVolume volume, long keyBits, int excludedBits) {
+        ShardSource stored = stored(volume);
+        ShardSource reconstructed = reconstructed(volume, keyBits, excludedBits);
+        return (shard, offset, target) -> {
+            int start = target.position();
+            try {
+                if (!ShardBits.has(excludedBits, shard)) {
+                    stored.read(shard, offset, target);
+                    return;
+                }
+            } catch (IOException e) {
+                LOG.debug("volume {}: reconstructing shard {}: {}", volume.id(), shard, e.getMessage());
+                target.position(start);
+            }
+            reconstructed.read(shard, offset, target);
+        };
+    }
+
     /** Like {@link #source}, but without reconstruction, so that corrupt and lost shards are detected. */
     ShardSource stored(EcVolume volume) {
         return (shard, offset, target) -> {

@@ -8,14 +8,13 @@ import dev.kelpfs.core.manifest.ChunkManifest;
 import dev.kelpfs.core.manifest.MalformedManifestException;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.storage.Store;
-import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
+import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.manifest.ManifestMemory;
 import dev.kelpfs.volume.manifest.ManifestPath;
 import dev.kelpfs.volume.manifest.PeerChunks;
-import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -30,14 +29,14 @@ import java.util.Optional;
  */
 final class ChunkedFiles {
     private final Store store;
-    private final ByteBufAllocator buffers;
+    private final RecordContents contents;
     private final PeerChunks peers;
     private final ManifestMemory memory;
 
-    ChunkedFiles(Store store, ByteBufAllocator buffers, PeerChunks peers, ManifestMemory memory) {
+    ChunkedFiles(Store store, RecordContents contents, PeerChunks peers, ManifestMemory memory) {
         this.memory = memory;
         this.store = store;
-        this.buffers = buffers;
+        this.contents = contents;
         this.peers = peers;
     }
 
@@ -71,15 +70,14 @@ final class ChunkedFiles {
             needle.close();
             return Optional.empty();
         }
-        try (NeedleStream record = record(volume.get(), needle)) {
+        try (NeedleContent record = contents.open(volume.get(), id, needle, 0, () -> {})) {
             return manifest(record);
         }
     }
 
     /** Like {@link #manifestOf}, but for a file in an erasure-coded volume. */
-    Optional<OpenManifest> manifestIn(FoundNeedle needle, NeedleMetadata metadata) throws IOException {
-        try (NeedleStream record =
-                new NeedleStream(needle, metadata, new DiskThreadPool(Runnable::run), buffers, () -> {})) {
+    Optional<OpenManifest> manifestIn(ErasureCodedVolume volume, FileId id, FoundNeedle needle) throws IOException {
+        try (NeedleContent record = contents.open(volume, id, needle, 0, () -> {})) {
             return manifest(record);
         }
     }
@@ -142,7 +140,14 @@ final class ChunkedFiles {
         FileId id = id(chunk);
         Optional<Volume> volume = store.volume(id.volume());
         if (volume.isEmpty()) return new PeerChunk(peers, id, chunk.bytes(), path);
-        ContentSource content = openLocal(volume.get(), id, chunk, path);
+        ContentSource content;
+        try {
+            content = openLocal(volume.get(), id, chunk, path);
+        } catch (IOException e) {
+            contents.failed(id, e);
+            if (volume.get().placement().replicaCount() == 1) throw e;
+            return new PeerChunk(peers, id, chunk.bytes(), path);
+        }
         if (content.bytes() == chunk.bytes()) return content;
         content.close();
         throw new HttpException(
@@ -174,10 +179,11 @@ final class ChunkedFiles {
             needle.close();
             return new InMemoryContent(new byte[0]);
         }
-        NeedleStream record = record(volume, needle);
+        NeedleContent record = contents.open(volume, id, needle, 0, () -> {});
         boolean kept = false;
         try {
             if (!record.metadata().hasCookie(id.cookie())) throw missing(id);
+            record.verify();
             if (record.metadata().isManifest()) {
                 Optional<OpenManifest> inner = manifest(record);
                 if (inner.isPresent()) return file(inner.get(), id, path);
@@ -187,18 +193,6 @@ final class ChunkedFiles {
             return content;
         } finally {
             if (!kept) record.close();
-        }
-    }
-
-    private NeedleStream record(Volume volume, FoundNeedle needle) throws IOException {
-        DiskThreadPool disk = new DiskThreadPool(store.diskExecutor(volume));
-        boolean read = false;
-        try {
-            NeedleMetadata metadata = disk.call(needle::readMetadata);
-            read = true;
-            return new NeedleStream(needle, metadata, disk, buffers, () -> {});
-        } finally {
-            if (!read) needle.close();
         }
     }
 

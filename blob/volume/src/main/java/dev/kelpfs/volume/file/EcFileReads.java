@@ -12,7 +12,6 @@ import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.file.NeedleReads.ReadRequest;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -26,19 +25,18 @@ import org.slf4j.LoggerFactory;
  */
 final class EcFileReads {
     private static final Logger LOG = LoggerFactory.getLogger(EcFileReads.class);
-    private static final DiskThreadPool INLINE = new DiskThreadPool(Runnable::run);
 
     private final FileResponses responses;
     private final RemoteReads remoteReads;
     private final InFlightLimiter limiter;
-    private final ByteBufAllocator buffers;
+    private final RecordContents contents;
     private final VolumeMetrics metrics;
 
     EcFileReads(FileServices services, FileResponses responses, RemoteReads remoteReads, InFlightLimiter limiter) {
         this.responses = responses;
         this.remoteReads = remoteReads;
         this.limiter = limiter;
-        this.buffers = services.environment().buffers();
+        this.contents = new RecordContents(services);
         this.metrics = services.metrics();
     }
 
@@ -80,10 +78,11 @@ final class EcFileReads {
     private Response read(Request request, ReadRequest readRequest, ErasureCodedVolume volume)
             throws InterruptedException {
         try {
-            return respond(request, readRequest, volume.find(readRequest.id().key()));
+            return respond(
+                    request, readRequest, volume, volume.find(readRequest.id().key()));
         } catch (DeletedElsewhereException e) {
             return deleted(readRequest, volume);
-        } catch (CorruptRecordException | CorruptDataException e) {
+        } catch (CorruptRecordException e) {
             metrics.corruptRecord();
             LOG.error(
                     "{} {}: corrupt shard, reconstructing the file from other shards: {}",
@@ -97,6 +96,7 @@ final class EcFileReads {
             return respond(
                     request,
                     readRequest,
+                    volume,
                     volume.findReconstructed(readRequest.id().key()));
         } catch (IOException e) {
             return afterFailure(request, readRequest, e);
@@ -108,7 +108,8 @@ final class EcFileReads {
      *
      * @param found closed by this method
      */
-    private Response respond(Request request, ReadRequest readRequest, Optional<FoundNeedle> found)
+    private Response respond(
+            Request request, ReadRequest readRequest, ErasureCodedVolume volume, Optional<FoundNeedle> found)
             throws IOException, InterruptedException {
         if (found.isEmpty()) return notFound(readRequest);
         FoundNeedle needle = found.get();
@@ -119,9 +120,10 @@ final class EcFileReads {
         // With a download limit, always stream the response, so that the reserved bytes can be released when it
         // completes.
         int wholeBytes = limited ? 0 : NeedleReads.MAX_BUFFERED_RECORD_BYTES;
-        return responses.respond(request, readRequest, RecordReads.open(needle, wholeBytes, INLINE, buffers, () -> {
+        NeedleContent file = contents.open(volume, readRequest.id(), needle, wholeBytes, () -> {
             if (limited) limiter.release(bytes);
-        }));
+        });
+        return responses.respond(request, readRequest, file);
     }
 
     /** Records locally a deletion reported by another server, and responds with 404. */

@@ -23,6 +23,7 @@ import dev.kelpfs.volume.metrics.VolumeMetrics;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import io.netty.handler.codec.http.HttpMethod;
 import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -38,8 +39,8 @@ final class FileResponses {
     private static final AsciiString CONTENT_ENCODING = AsciiString.cached("Content-Encoding");
     private static final AsciiString GZIP = AsciiString.cached("gzip");
 
-    /** Data up to this size is verified before the first byte is sent; larger data is verified while streaming. */
-    private static final int EAGER_VERIFY_BYTES = 1 << 20;
+    /** A HEAD request verifies data up to this size. It sends no data, so scanning a larger record is not worthwhile. */
+    private static final int MAX_HEAD_VERIFY_BYTES = 1 << 20;
 
     private static final long INFLATE_MEMORY_BYTES = 192L << 20;
 
@@ -119,7 +120,7 @@ final class FileResponses {
                 Optional<OpenManifest> manifest = chunks.manifest(file);
                 if (manifest.isPresent()) return chunked(request, readRequest, record, manifest.get());
             }
-            if (file.bytes() <= EAGER_VERIFY_BYTES) file.verify();
+            if (file.bytes() <= MAX_HEAD_VERIFY_BYTES || !HttpMethod.HEAD.equals(request.method())) file.verify();
             Optional<ImageFormat> imageFormat = imageFormat(readRequest, record.name());
             boolean compressed = file.isGzip();
             boolean inflates = compressed && (imageFormat.isPresent() || !Gzip.isAcceptedBy(request));

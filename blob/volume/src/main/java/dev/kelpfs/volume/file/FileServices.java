@@ -8,6 +8,7 @@ import dev.kelpfs.image.ImageProcessor;
 import dev.kelpfs.image.ImageResponses;
 import dev.kelpfs.image.UploadRotation;
 import dev.kelpfs.storage.Store;
+import dev.kelpfs.storage.volume.BlockChecksumCache;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.location.ReplicaLocator;
 import dev.kelpfs.volume.manifest.ManifestMemory;
@@ -36,10 +37,16 @@ public record FileServices(
      * This server's volumes.
      *
      * @param ecVolumes the erasure-coded volumes with a shard on this server
+     * @param checksums the block checksums of recently read records
      * @param healing restores corrupt records from other replicas
      * @param directories the data directories, which are redacted from error messages sent to clients
      */
-    public record Volumes(Store store, ErasureCodedVolumes ecVolumes, RecordHealing healing, List<Path> directories) {}
+    public record Volumes(
+            Store store,
+            ErasureCodedVolumes ecVolumes,
+            BlockChecksumCache checksums,
+            RecordHealing healing,
+            List<Path> directories) {}
 
     /** Access control for reads and writes. */
     public record Access(WhiteList whiteList, TokenKey writeKey, TokenKey readKey) {}
@@ -92,7 +99,7 @@ public record FileServices(
     public FileServices withStore(Store other, VolumeMetrics separateMetrics) {
         TokenKey noKey = new TokenKey("", 0, environment.clock);
         return new FileServices(
-                new Volumes(other, volumes.ecVolumes, volumes.healing, volumes.directories),
+                new Volumes(other, volumes.ecVolumes, volumes.checksums, volumes.healing, volumes.directories),
                 new Access(WhiteList.of(List.of()), noKey, noKey),
                 limits,
                 cluster,
@@ -102,7 +109,7 @@ public record FileServices(
     }
 
     ChunkedFiles chunks() {
-        return new ChunkedFiles(volumes.store, environment.buffers, cluster.chunkHolders, content.manifests);
+        return new ChunkedFiles(volumes.store, new RecordContents(this), cluster.chunkHolders, content.manifests);
     }
 
     ImageResponses imageResponses() {

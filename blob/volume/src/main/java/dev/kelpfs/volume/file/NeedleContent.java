@@ -3,6 +3,7 @@ package dev.kelpfs.volume.file;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.content.gzip.Gzip;
 import dev.kelpfs.content.gzip.InflatedContent;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import java.io.IOException;
 import java.io.InputStream;
@@ -36,9 +37,10 @@ interface NeedleContent extends ContentSource {
     }
 
     /**
-     * Verifies the data's checksum, unless it was already verified when the record was read.
+     * Verifies the whole record, unless that has been done before. Reads do this implicitly; call it first to learn of
+     * corruption while the request can still be served from elsewhere.
      *
-     * @throws CorruptDataException on a checksum mismatch
+     * @throws CorruptRecordException on a checksum mismatch
      */
     void verify() throws IOException;
 }

@@ -160,7 +160,7 @@ final class NeedleDeletes implements BlockingHandler {
             NeedleMetadata record = needle.get().readMetadata();
             if (!record.hasCookie(id.cookie())) throw new HttpException(400, "File Random Cookie does not match.");
             if (record.isManifest() && !isReplicate(request)) {
-                bytes = deleteChunks(request, id, path, () -> chunks.manifestIn(needle.get(), record))
+                bytes = deleteChunks(request, id, path, () -> chunks.manifestIn(volume, id, needle.get()))
                         .orElse(bytes);
             }
             volume.delete(id.key());

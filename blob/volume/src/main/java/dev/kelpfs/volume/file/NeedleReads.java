@@ -16,12 +16,9 @@ import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
-import dev.kelpfs.volume.scrub.RecordHealing;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles GET and HEAD for a file. A record of up to {@value #MAX_BUFFERED_RECORD_BYTES} bytes is read in one piece, on
@@ -41,13 +38,11 @@ final class NeedleReads implements EventLoopHandler {
      */
     private static final int SMALL_RECORD_BYTES = 16 << 10;
 
-    private static final Logger LOG = LoggerFactory.getLogger(NeedleReads.class);
-
     private final Store store;
     private final TokenVerifier tokens;
     private final FileResponses responses;
     private final RemoteReads remoteReads;
-    private final RecordHealing healing;
+    private final RecordContents contents;
     private final InFlightLimiter limiter;
     private final VolumeMetrics metrics;
     private final RecordReads records;
@@ -66,7 +61,7 @@ final class NeedleReads implements EventLoopHandler {
         this.tokens = services.readTokens();
         this.responses = responses;
         this.remoteReads = remoteReads;
-        this.healing = services.volumes().healing();
+        this.contents = new RecordContents(services);
         this.metrics = services.metrics();
         this.ecVolumes = services.volumes().ecVolumes();
         this.ecReads = new EcFileReads(services, responses, remoteReads, limiter);
@@ -181,20 +176,11 @@ final class NeedleReads implements EventLoopHandler {
             onClose.run();
             return notFound(plain);
         }
-        boolean transferred = false;
         try {
-            DiskThreadPool disk = new DiskThreadPool(store.diskExecutor(plain.volume()));
-            NeedleStream file =
-                    new NeedleStream(needle, disk.call(needle::readMetadata), disk, exchange.allocator(), onClose);
-            transferred = true;
-            return respond(exchange.request(), plain, file);
+            FileId id = plain.readRequest().id();
+            return respond(exchange.request(), plain, contents.open(plain.volume(), id, needle, 0, onClose));
         } catch (IOException e) {
             return afterFailure(exchange.request(), plain, e);
-        } finally {
-            if (!transferred) {
-                needle.close();
-                onClose.run();
-            }
         }
     }
 
@@ -214,29 +200,20 @@ final class NeedleReads implements EventLoopHandler {
 
     /** Falls back to the other replicas after a failed read. May block. */
     private Response afterFailure(Request request, PlainRead plain, IOException failure) throws InterruptedException {
-        Response errorResponse = failed(request, failure);
+        contents.failed(plain.readRequest().id(), failure);
+        Response errorResponse = errorResponse(failure);
         if (plain.volume().placement().replicaCount() == 1) return errorResponse;
-        if (isCorruption(failure))
-            healing.request(plain.volume().id(), plain.readRequest().id().key());
         return remoteReads
                 .readFromIntactReplica(request, plain.readRequest().id().volume())
                 .orElse(errorResponse);
     }
 
-    private Response failed(Request request, IOException failure) {
-        boolean corrupt = isCorruption(failure);
-        if (corrupt) metrics.corruptRecord();
-        metrics.readFailed();
-        LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());
+    private static Response errorResponse(IOException failure) {
         // The failure message contains local file names, so it goes only to the log.
         return Response.error(
                 500,
-                corrupt
+                failure instanceof CorruptRecordException
                         ? "this server's replica of the file is corrupt, and no other replica could be read"
                         : "could not read the file; see the server log");
-    }
-
-    private static boolean isCorruption(IOException failure) {
-        return failure instanceof CorruptRecordException || failure instanceof CorruptDataException;
     }
 }

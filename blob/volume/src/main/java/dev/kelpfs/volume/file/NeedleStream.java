@@ -2,22 +2,20 @@ package dev.kelpfs.volume.file;
 
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.FileBytes;
-import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.storage.needle.NeedleMetadata;
+import dev.kelpfs.storage.volume.BlockChecksumCache;
 import dev.kelpfs.storage.volume.FoundNeedle;
+import dev.kelpfs.storage.volume.VerifiedData;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Streams the data of a record that is too large to hold in memory. When the whole record is sent, its checksum is
- * computed on the fly. On a mismatch, the last piece is withheld and the connection is closed, so that a client never
- * mistakes corrupt data for a complete response.
+ * Streams the data of a record that is too large to hold in memory. Every byte is verified before it is sent; see {@link
+ * VerifiedData}. Blocks that have become unreadable since the record was verified are taken from elsewhere.
  */
 final class NeedleStream implements NeedleContent {
     private static final int PIECE_BYTES = 256 << 10;
@@ -30,7 +28,8 @@ final class NeedleStream implements NeedleContent {
     private static final int SENDFILE_PIECE_BYTES = 512 << 10;
 
     private final FoundNeedle needle;
-    private final NeedleMetadata metadata;
+    private final VerifiedData data;
+    private final Recovery recovery;
     private final DiskThreadPool disk;
     private final ByteBufAllocator buffers;
 
@@ -44,83 +43,102 @@ final class NeedleStream implements NeedleContent {
 
     private boolean closed;
 
+    /** Supplies the blocks that cannot be read from the record itself. */
+    interface Recovery {
+        /**
+         * Reads whole blocks from another replica or from other shards. Called on the reader's thread; may block.
+         *
+         * @param blocks to be filled from index 0 to its limit
+         * @param failure why the blocks are needed
+         * @return false if no intact copy is available
+         */
+        boolean read(VerifiedData data, ByteBuffer blocks, long start, IOException failure) throws IOException;
+    }
+
     /**
-     * Creates the stream.
+     * Reads the record's metadata and creates the stream; may block.
      *
      * @param onClose called once by {@link #close}
      */
     NeedleStream(
             FoundNeedle needle,
-            NeedleMetadata metadata,
+            BlockChecksumCache checksums,
+            Recovery recovery,
             DiskThreadPool disk,
             ByteBufAllocator buffers,
-            Runnable onClose) {
+            Runnable onClose)
+            throws IOException {
         this.onClose = onClose;
         this.needle = needle;
-        this.metadata = metadata;
+        this.data = disk.call(() -> needle.data(checksums));
+        this.recovery = recovery;
         this.disk = disk;
         this.buffers = buffers;
     }
 
     @Override
     public NeedleMetadata metadata() {
-        return metadata;
+        return data.metadata();
     }
 
     @Override
     public long bytes() {
-        return metadata.dataBytes();
+        return metadata().dataBytes();
     }
 
     @Override
     public byte[] peek(long from, int count) throws IOException {
         byte[] start = new byte[(int) Math.min(count, bytes() - from)];
-        try (InputStream in = open(from)) {
-            int bytesRead = in.readNBytes(start, 0, start.length);
-            if (bytesRead < start.length) throw new IOException("unexpected end of data after " + bytesRead + " bytes");
-        }
+        read(from, start, 0, start.length);
         return start;
     }
 
     @Override
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
-        CRC32C crc = from == 0 && count == bytes() ? new CRC32C() : null;
-        if (count >= MIN_SENDFILE_BYTES && sink.acceptsFiles() && needle.canSend()) send(sink, from, count, crc);
-        else copy(sink, from, count, crc);
+        if (count >= MIN_SENDFILE_BYTES && sink.acceptsFiles() && needle.canSend()) send(sink, from, from + count);
+        else copy(sink, from, from + count);
     }
 
     /**
-     * Sends the data in pieces with {@code sendfile}. Each piece is read first, to compute the checksum and to load it
-     * into the page cache so that the event loop does not wait for the disk. The buffer is small enough to fit in the
-     * CPU cache.
+     * Sends the data in pieces with {@code sendfile}. Each piece is read first, to verify it and to load it into the
+     * page cache so that the event loop does not wait for the disk. The buffer is small enough to fit in the CPU cache.
      */
-    private void send(BodySink sink, long from, long count, @Nullable CRC32C crc)
-            throws IOException, InterruptedException {
-        long end = from + count;
+    private void send(BodySink sink, long from, long end) throws IOException, InterruptedException {
+        verify();
         for (long at = from; at < end; ) {
             long start = at;
-            int bytes = (int) Math.min(SENDFILE_PIECE_BYTES, end - at);
-            disk.call(() -> readAhead(start, bytes, crc));
-            at += bytes;
-            if (crc != null && at == end) check(crc);
-            refCount.incrementAndGet();
-            sink.write(new Piece(start, bytes));
+            long stop = pieceEnd(start, SENDFILE_PIECE_BYTES, end);
+            if (disk.call(() -> isIntact(start, stop))) {
+                refCount.incrementAndGet();
+                sink.write(new Piece(start, (int) (stop - start)));
+            } else {
+                copy(sink, start, stop);
+            }
+            at = stop;
         }
     }
 
     /** Reads a piece into a pooled buffer, which is released before this thread waits for the client. */
-    private int readAhead(long from, int bytes, @Nullable CRC32C crc) throws IOException {
+    private boolean isIntact(long from, long end) {
         ByteBuf window = buffers.directBuffer(PIECE_BYTES, PIECE_BYTES);
         try {
-            for (int done = 0; done < bytes; ) {
-                ByteBuffer part = window.nioBuffer(0, Math.min(PIECE_BYTES, bytes - done));
-                done += needle.readData(part, from + done);
-                if (crc != null) crc.update(part.flip());
-            }
-            return bytes;
+            long stop = data.blockEnd(end);
+            for (long at = VerifiedData.blockStart(from); at < stop; at += PIECE_BYTES)
+                data.read(window.nioBuffer(0, (int) Math.min(PIECE_BYTES, stop - at)), at);
+            return true;
+        } catch (IOException e) {
+            // The copying path reads the piece again, and then reports and recovers from the failure.
+            return false;
         } finally {
             window.release();
         }
+    }
+
+    /** Returns where a piece ends: at a block boundary if more follows, so that no block is read twice. */
+    private static long pieceEnd(long from, int maxBytes, long end) {
+        if (end - from <= maxBytes) return end;
+        long boundary = VerifiedData.blockStart(from + maxBytes);
+        return boundary > from ? boundary : from + maxBytes;
     }
 
     /** A range of the record's data to be sent with {@code sendfile}. */
@@ -145,7 +163,9 @@ final class NeedleStream implements NeedleContent {
 
         @Override
         public int read(ByteBuffer target, long from) throws IOException {
-            return needle.readData(target, start + from);
+            int bytes = target.remaining();
+            data.read(target, start + from);
+            return bytes;
         }
 
         @Override
@@ -154,66 +174,64 @@ final class NeedleStream implements NeedleContent {
         }
     }
 
-    private void copy(BodySink sink, long from, long count, @Nullable CRC32C crc)
-            throws IOException, InterruptedException {
-        long end = from + count;
+    private void copy(BodySink sink, long from, long end) throws IOException, InterruptedException {
         for (long at = from; at < end; ) {
-            ByteBuf piece = piece(at, (int) Math.min(sink.pieceBytes(), end - at));
-            at += piece.readableBytes();
-            if (crc != null) {
-                crc.update(piece.nioBuffer());
-                if (at == end) verify(crc, piece);
-            }
-            sink.write(piece);
+            long stop = pieceEnd(at, sink.pieceBytes(), end);
+            sink.write(piece(at, stop));
+            at = stop;
         }
     }
 
-    /** Verifies the checksum by reading all the data without sending it. */
     @Override
     public void verify() throws IOException {
-        CRC32C crc = new CRC32C();
-        for (long at = 0; at < bytes(); ) {
-            ByteBuf piece = piece(at, (int) Math.min(PIECE_BYTES, bytes() - at));
-            crc.update(piece.nioBuffer());
-            at += piece.readableBytes();
-            if (at == bytes()) verify(crc, piece);
-            piece.release();
-        }
-    }
-
-    private void verify(CRC32C crc, ByteBuf last) throws CorruptDataException {
-        boolean valid = false;
+        if (data.isVerified()) return;
+        ByteBuf window = buffers.directBuffer(PIECE_BYTES, PIECE_BYTES);
         try {
-            check(crc);
-            valid = true;
+            ByteBuffer scratch = window.nioBuffer(0, PIECE_BYTES).slice();
+            while (!data.isVerified()) disk.call(() -> data.verifyNext(scratch));
         } finally {
-            if (!valid) last.release();
+            window.release();
         }
     }
 
-    private void check(CRC32C crc) throws CorruptDataException {
-        if (NeedleChecksum.matches(metadata.checksum(), (int) crc.getValue())) return;
-        throw new CorruptDataException("checksum of key " + metadata.key() + " is " + metadata.etag() + ", expected "
-                + NeedleChecksum.etag((int) crc.getValue()));
-    }
-
-    private ByteBuf piece(long at, int bytes) throws IOException {
+    /** Returns a buffer whose readable bytes are the verified range. */
+    private ByteBuf piece(long from, long end) throws IOException {
+        verify();
+        long start = VerifiedData.blockStart(from);
+        int bytes = (int) (data.blockEnd(end) - start);
         ByteBuf piece = buffers.directBuffer(bytes, bytes);
         boolean read = false;
         try {
-            ByteBuffer target = piece.nioBuffer(0, bytes);
-            piece.writerIndex(disk.call(() -> needle.readData(target, at)));
+            readBlocks(piece.nioBuffer(0, bytes).slice(), start);
             read = true;
-            return piece;
+            return piece.setIndex((int) (from - start), (int) (end - start));
         } finally {
             if (!read) piece.release();
         }
     }
 
+    private void readBlocks(ByteBuffer blocks, long start) throws IOException {
+        try {
+            disk.call(() -> {
+                data.read(blocks, start);
+                return blocks;
+            });
+        } catch (IOException e) {
+            if (!recovery.read(data, blocks, start, e)) throw e;
+        }
+    }
+
+    private void read(long from, byte[] target, int offset, int count) throws IOException {
+        if (count == 0) return;
+        ByteBuf piece = piece(from, from + count);
+        piece.readBytes(target, offset, count);
+        piece.release();
+    }
+
     @Override
     public InputStream open(long from) {
         return new InputStream() {
-            private final ByteBuffer window = ByteBuffer.allocate(STREAM_BYTES).limit(0);
+            private ByteBuffer window = ByteBuffer.allocate(0);
             private long next = from;
 
             @Override
@@ -224,6 +242,8 @@ final class NeedleStream implements NeedleContent {
             @Override
             public int read(byte[] target, int offset, int length) throws IOException {
                 if (length == 0) return 0;
+                if (!window.hasRemaining() && length >= STREAM_BYTES && next < bytes())
+                    return readNext(target, offset, Math.min(length, PIECE_BYTES));
                 if (!fill()) return -1;
                 int count = Math.min(length, window.remaining());
                 window.get(target, offset, count);
@@ -238,10 +258,18 @@ final class NeedleStream implements NeedleContent {
             private boolean fill() throws IOException {
                 if (window.hasRemaining()) return true;
                 if (next >= bytes()) return false;
-                window.clear().limit((int) Math.min(STREAM_BYTES, bytes() - next));
-                next += disk.call(() -> needle.readData(window, next));
-                window.flip();
+                if (window.capacity() == 0)
+                    window = ByteBuffer.allocate(STREAM_BYTES).limit(0);
+                int count = readNext(window.array(), 0, STREAM_BYTES);
+                window.clear().limit(count);
                 return true;
+            }
+
+            private int readNext(byte[] target, int offset, int maxBytes) throws IOException {
+                int count = (int) (pieceEnd(next, maxBytes, bytes()) - next);
+                NeedleStream.this.read(next, target, offset, count);
+                next += count;
+                return count;
             }
         };
     }

@@ -11,9 +11,6 @@ import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
-import dev.kelpfs.volume.metrics.VolumeMetrics;
-import dev.kelpfs.volume.scrub.RecordHealing;
-import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -23,23 +20,18 @@ import org.slf4j.LoggerFactory;
 /** Opens local files in regular and erasure-coded volumes, for threads that may block. Thread-safe. */
 final class OpenRecords {
     private static final Logger LOG = LoggerFactory.getLogger(OpenRecords.class);
-    /** Records up to this size are verified before any data is sent; larger ones are verified while streaming. */
-    private static final int MAX_EAGER_VERIFY_BYTES = 1 << 20;
+    private static final int BUFFERED_BYTES = NeedleReads.MAX_BUFFERED_RECORD_BYTES;
 
     private final Store store;
     private final ErasureCodedVolumes ecVolumes;
-    private final RecordHealing healing;
-    private final ByteBufAllocator buffers;
+    private final RecordContents contents;
     private final InstantSource clock;
-    private final VolumeMetrics metrics;
 
     OpenRecords(FileServices services) {
         this.store = services.volumes().store();
         this.ecVolumes = services.volumes().ecVolumes();
-        this.healing = services.volumes().healing();
-        this.buffers = services.environment().buffers();
+        this.contents = new RecordContents(services);
         this.clock = services.environment().clock();
-        this.metrics = services.metrics();
     }
 
     /**
@@ -66,38 +58,40 @@ final class OpenRecords {
 
     private Optional<UncompressedContent> open(Volume volume, FileId id, Runnable onClose) throws IOException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return Optional.empty();
-        return open(needle, id, new DiskThreadPool(store.diskExecutor(volume)), onClose);
-    }
-
-    private Optional<UncompressedContent> open(ErasureCodedVolume volume, FileId id, Runnable onClose)
-            throws IOException {
-        DiskThreadPool sameThread = new DiskThreadPool(Runnable::run);
-        try {
-            Optional<FoundNeedle> found = volume.find(id.key());
-            return found.isPresent() ? open(found.get(), id, sameThread, onClose) : Optional.empty();
-        } catch (CorruptRecordException | CorruptDataException e) {
-            failed(id, e);
-            Optional<FoundNeedle> rebuilt = volume.findReconstructed(id.key());
-            return rebuilt.isPresent() ? open(rebuilt.get(), id, sameThread, onClose) : Optional.empty();
-        }
-    }
-
-    /**
-     * Opens the content of a needle.
-     *
-     * @param needle closed along with the content, or immediately if no content is returned
-     */
-    private Optional<UncompressedContent> open(FoundNeedle needle, FileId id, DiskThreadPool disk, Runnable onClose)
-            throws IOException {
         if (needle.isEmpty()) {
             needle.close();
             return Optional.empty();
         }
-        NeedleContent file = RecordReads.open(needle, NeedleReads.MAX_BUFFERED_RECORD_BYTES, disk, buffers, () -> {});
+        return uncompressed(contents.open(volume, id, needle, BUFFERED_BYTES, () -> {}), id, onClose);
+    }
+
+    private Optional<UncompressedContent> open(ErasureCodedVolume volume, FileId id, Runnable onClose)
+            throws IOException {
+        try {
+            return open(volume, volume.find(id.key()), id, onClose);
+        } catch (CorruptRecordException e) {
+            failed(id, e);
+            return open(volume, volume.findReconstructed(id.key()), id, onClose);
+        }
+    }
+
+    private Optional<UncompressedContent> open(
+            ErasureCodedVolume volume, Optional<FoundNeedle> found, FileId id, Runnable onClose) throws IOException {
+        if (found.isEmpty() || found.get().isEmpty()) return Optional.empty();
+        return uncompressed(contents.open(volume, id, found.get(), BUFFERED_BYTES, () -> {}), id, onClose);
+    }
+
+    /**
+     * Verifies a record and opens its uncompressed content.
+     *
+     * @param file closed along with the content, or immediately if no content is returned
+     */
+    private Optional<UncompressedContent> uncompressed(NeedleContent file, FileId id, Runnable onClose)
+            throws IOException {
         boolean isOpen = false;
         try {
             if (!isServable(file.metadata(), id)) return Optional.empty();
-            if (file.bytes() <= MAX_EAGER_VERIFY_BYTES) file.verify();
+            file.verify();
             UncompressedContent content =
                     file.isGzip() ? new GzippedContent(file, onClose) : new PlainContent(file, onClose);
             isOpen = true;
@@ -122,28 +116,13 @@ final class OpenRecords {
             needle.close();
             return false;
         }
-        try (NeedleContent file = RecordReads.open(
-                needle,
-                NeedleReads.MAX_BUFFERED_RECORD_BYTES,
-                new DiskThreadPool(store.diskExecutor(volume)),
-                buffers,
-                () -> {})) {
+        try (NeedleContent file = contents.open(volume, id, needle, BUFFERED_BYTES, () -> {})) {
             return isServable(file.metadata(), id);
         }
     }
 
     /** Counts and logs a failed read, and requests repair of a corrupt record from another replica. */
     void failed(FileId id, IOException reason) {
-        metrics.readFailed();
-        if (isCorruption(reason)) metrics.corruptRecord();
-        LOG.error("failed to read {}: {}", id, reason.getMessage());
-        Optional<Volume> volume = store.volume(id.volume());
-        if (isCorruption(reason)
-                && volume.isPresent()
-                && volume.get().placement().replicaCount() > 1) healing.request(id.volume(), id.key());
-    }
-
-    private static boolean isCorruption(IOException failure) {
-        return failure instanceof CorruptRecordException || failure instanceof CorruptDataException;
+        contents.failed(id, reason);
     }
 }

@@ -95,33 +95,9 @@ final class RecordReads {
         else receiver.read(parsed.metadata(), record.slice(parsed.dataAt(), parsed.dataBytes()));
     }
 
-    /**
-     * Opens the data of a record for a thread that may block.
-     *
-     * @param needle closed along with the content, or on failure
-     * @param maxBufferedBytes records up to this size are read eagerly; larger ones are streamed
-     * @param onClose runs once, when the content is closed or on failure
-     */
-    static NeedleContent open(
-            FoundNeedle needle, int maxBufferedBytes, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose)
+    /** Reads a whole record on a thread that may block. Closes the needle on success. */
+    static BufferedData readFully(FoundNeedle needle, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose)
             throws IOException {
-        boolean isOpen = false;
-        try {
-            NeedleContent content = needle.recordBytes() <= maxBufferedBytes
-                    ? readFully(needle, disk, buffers, onClose)
-                    : new NeedleStream(needle, disk.call(needle::readMetadata), disk, buffers, onClose);
-            isOpen = true;
-            return content;
-        } finally {
-            if (!isOpen) {
-                needle.close();
-                onClose.run();
-            }
-        }
-    }
-
-    private static BufferedData readFully(
-            FoundNeedle needle, DiskThreadPool disk, ByteBufAllocator buffers, Runnable onClose) throws IOException {
         int bytes = (int) needle.recordBytes();
         ByteBuf record = buffers.directBuffer(bytes, bytes);
         boolean retained = false;

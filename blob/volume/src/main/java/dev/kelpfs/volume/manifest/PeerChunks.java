@@ -9,13 +9,16 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.volume.location.LocationResult;
 import dev.kelpfs.volume.location.ReplicaLocation;
 import dev.kelpfs.volume.location.ReplicaLocator;
+import dev.kelpfs.volume.replication.ForwardedRequest;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InterruptedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,9 +27,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads and deletes chunks on other servers over HTTP, like a regular client. Tries every server that has the chunk, in
@@ -36,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  * tokens if keys are configured, since manifests would otherwise be unreadable in such a cluster.
  */
 public final class PeerChunks implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeerChunks.class);
+
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration TOKEN_TTL = Duration.ofSeconds(60);
@@ -111,6 +119,37 @@ public final class PeerChunks implements AutoCloseable {
         }
         locations.invalidate(chunk.volume());
         throw new HttpException(500, reason);
+    }
+
+    /**
+     * Reads a range of a record's data, as stored, from another replica of its volume.
+     *
+     * @param target filled from its position to its limit; the position is not changed
+     * @param isIntact checks the content of {@code target}; if it fails, the next replica is tried
+     * @return false if no other replica returned intact data
+     */
+    public boolean readStored(FileId id, long from, ByteBuffer target, BooleanSupplier isIntact)
+            throws InterruptedIOException {
+        int count = target.remaining();
+        for (String holder : shuffledHolders(id)) {
+            HttpRequest request = request(holder, id, ManifestPath.START, keys.read())
+                    .uri(URI.create(url(holder, id) + "?cm=false&readDeleted=true&" + ForwardedRequest.PARAMETER))
+                    .header("Accept-Encoding", "gzip")
+                    .header("Range", "bytes=" + from + "-" + (from + count - 1))
+                    .build();
+            try (InputStream body = new StallDetectingStream(
+                    client().send(request, BodyHandlers.ofInputStream()).body(), ticker)) {
+                byte[] bytes = body.readNBytes(count);
+                target.put(target.position(), bytes);
+                if (bytes.length == count && isIntact.getAsBoolean()) return true;
+            } catch (IOException e) {
+                LOG.warn("failed to read {} from the replica on {}: {}", id, holder, e.toString());
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while reading " + id + " from " + holder);
+            }
+        }
+        return false;
     }
 
     /**
