@@ -146,6 +146,7 @@ enum RpcPermissions {
               Digests
               Checksums always
               ChangeRecord always record
+              Corruption
             kelp_pb.Encodings
               List always
               Encode always

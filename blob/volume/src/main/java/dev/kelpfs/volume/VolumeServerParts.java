@@ -62,6 +62,7 @@ import dev.kelpfs.volume.query.QueryService;
 import dev.kelpfs.volume.replication.ReplicaWriteMessage;
 import dev.kelpfs.volume.replication.Replicator;
 import dev.kelpfs.volume.scrub.BackgroundScrub;
+import dev.kelpfs.volume.scrub.CorruptRecords;
 import dev.kelpfs.volume.scrub.DataHashCompletion;
 import dev.kelpfs.volume.scrub.RecordHealing;
 import dev.kelpfs.volume.status.StaticFiles;
@@ -98,6 +99,7 @@ final class VolumeServerParts {
     private final FileFetcher fetcher;
     private final ErasureCodedVolumes ecVolumes;
     private final ScrubMetrics scrubs;
+    private final CorruptRecords corruptRecords;
     private final RecordHealing healing;
 
     VolumeServerParts(VolumeServerConfig config, ServerBuilder server) throws IOException {
@@ -113,8 +115,17 @@ final class VolumeServerParts {
         this.fetcher = new FileFetcher(environment.disk(), server.channels(), environment.ticker());
         this.ecVolumes = createEcVolumes();
         this.scrubs = new ScrubMetrics(metrics, environment.clock());
+        this.corruptRecords = CorruptRecords.open(
+                store,
+                ecVolumes,
+                environment.disk(),
+                this.config.directories().getFirst().path());
+        metrics.gauge(
+                "unrepaired_records",
+                "corrupt records that could not be repaired",
+                out -> out.call((double) corruptRecords.count()));
         this.healing = server.addComponent(
-                new RecordHealing(store, locations, master::self, server.channels(), scrubs).start());
+                new RecordHealing(store, corruptRecords, locations, master::self, server.channels(), scrubs).start());
         master.onAccepted(ecVolumes::reconnected);
         store.onSpaceChange(master::volumesChanged);
     }
@@ -148,11 +159,15 @@ final class VolumeServerParts {
                 ecVolumes,
                 master::volumesChanged,
                 fetcher,
+                corruptRecords::verify,
                 config.limits().scrubBytesPerSecond());
         server.grpc(administration(state, staged, shards));
         server.grpc(withInterceptors(new EncodingService(store.shards(), shards), state));
-        server.grpc(
-                new ReplicaService(store, environment.ticker(), config.limits().scrubBytesPerSecond()));
+        server.grpc(new ReplicaService(
+                store,
+                corruptRecords::report,
+                environment.ticker(),
+                config.limits().scrubBytesPerSecond()));
         FileServices services = fileServices();
         FileRoutes files = new FileRoutes(services, master::self, config.readMode());
         server.offer(InProcessFiles.class, files.inProcess());

@@ -25,6 +25,8 @@ import dev.kelpfs.volume.grpc.CallResponses;
 import dev.kelpfs.volume.grpc.LongTaskThreads;
 import dev.kelpfs.wire.kelp.ChecksumsRequest;
 import dev.kelpfs.wire.kelp.ChecksumsResponse;
+import dev.kelpfs.wire.kelp.CorruptionRequest;
+import dev.kelpfs.wire.kelp.CorruptionResponse;
 import dev.kelpfs.wire.kelp.RecordChange;
 import dev.kelpfs.wire.kelp.RecordChangeResult;
 import dev.kelpfs.wire.kelp.VolumeDigestMessage;
@@ -38,6 +40,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Supports comparing and reconciling replicas. Provides content digests, which are available without reading the disk,
@@ -52,6 +55,7 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     private static final int FILES_PER_MESSAGE = 10_000;
 
     private final Store store;
+    private final Supplier<CorruptionResponse> corruptRecords;
     private final Ticker ticker;
     private final long bytesPerSecond;
     private final LongTaskThreads threads = new LongTaskThreads("checksum comparisons are", MAX_CONCURRENT);
@@ -59,10 +63,13 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
     /**
      * Creates the service.
      *
+     * @param corruptRecords lists the records that could not be repaired; may block
      * @param bytesPerSecond the rate limit for reading checksums; 0 for none
      */
-    public ReplicaService(Store store, Ticker ticker, long bytesPerSecond) {
+    public ReplicaService(
+            Store store, Supplier<CorruptionResponse> corruptRecords, Ticker ticker, long bytesPerSecond) {
         this.store = store;
+        this.corruptRecords = corruptRecords;
         this.ticker = ticker;
         this.bytesPerSecond = bytesPerSecond;
     }
@@ -91,6 +98,11 @@ public final class ReplicaService extends VolumesGrpc.VolumesImplBase {
             }
             return response.build();
         });
+    }
+
+    @Override
+    public void corruption(CorruptionRequest request, StreamObserver<CorruptionResponse> out) {
+        respond(out, corruptRecords::get);
     }
 
     private void complete(Volume volume) throws IOException {

@@ -59,6 +59,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,6 +88,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     /**
      * Creates the service.
      *
+     * @param scrubbed called after each scrub of a volume with the keys of the records that failed verification
      * @param bytesPerSecond the default rate limit for shard copies that do not specify one; 0 for none
      */
     public EcRpcs(
@@ -95,12 +97,13 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
             ErasureCodedVolumes erasureCoded,
             Runnable volumesChanged,
             FileFetcher files,
+            BiConsumer<VolumeId, List<Long>> scrubbed,
             long bytesPerSecond) {
         this.store = store;
         this.staged = staged;
         this.shards = store.shards();
         this.erasureCoded = erasureCoded;
-        this.scrubs = new ShardScrubs(erasureCoded);
+        this.scrubs = new ShardScrubs(erasureCoded, scrubbed);
         this.volumesChanged = volumesChanged;
         this.files = files;
         this.bytesPerSecond = bytesPerSecond;

@@ -6,6 +6,7 @@ import dev.kelpfs.storage.ec.StripedFile;
 import dev.kelpfs.storage.ec.WindowedFile;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.function.BooleanSupplier;
 /** Reads every file of an erasure-coded volume from its shards and verifies its checksum. Thread-safe. */
 final class EcScrub {
     private static final int MAX_DETAILS = 100;
+    private static final int MAX_KEYS = 10_000;
 
     private EcScrub() {}
 
@@ -24,8 +26,9 @@ final class EcScrub {
      * @param files number of files checked
      * @param broken number of corrupt files
      * @param details descriptions of the first few corrupt files
+     * @param corruptKeys the first keys whose records were read but failed verification
      */
-    record Result(long files, long broken, List<String> details) {}
+    record Result(long files, long broken, List<String> details, List<Long> corruptKeys) {}
 
     /**
      * Checks that the index rows are sorted and fit within the shards.
@@ -60,6 +63,7 @@ final class EcScrub {
         WindowedFile data = new WindowedFile(new StripedFile(volume, source));
         Path path = Path.of("shards of volume " + volume.name());
         long[] counts = new long[2];
+        List<Long> corruptKeys = new ArrayList<>();
         List<String> details = new ArrayList<>();
         volume.forEachRow((_, key, entry) -> {
             if (cancelled.getAsBoolean()) throw new IOException("scrub of " + volume + " was cancelled");
@@ -77,9 +81,10 @@ final class EcScrub {
                         IndexEntry.bodyBytes(entry));
             } catch (IOException e) {
                 counts[1]++;
+                if (e instanceof CorruptRecordException && corruptKeys.size() < MAX_KEYS) corruptKeys.add(key);
                 if (details.size() < MAX_DETAILS) details.add("key " + Long.toHexString(key) + ": " + e.getMessage());
             }
         });
-        return new Result(counts[0], counts[1], List.copyOf(details));
+        return new Result(counts[0], counts[1], List.copyOf(details), List.copyOf(corruptKeys));
     }
 }

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.ec;
 
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.ec.ShardBits;
 import dev.kelpfs.wire.volume.EcShardInfo;
@@ -7,6 +8,7 @@ import dev.kelpfs.wire.volume.ScrubEcVolumeResponse;
 import dev.kelpfs.wire.volume.VolumeScrubMode;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -17,8 +19,10 @@ import java.util.function.BooleanSupplier;
  */
 final class ShardScrubs {
     private final ErasureCodedVolumes ecVolumes;
+    private final BiConsumer<VolumeId, List<Long>> scrubbed;
 
-    ShardScrubs(ErasureCodedVolumes ecVolumes) {
+    ShardScrubs(ErasureCodedVolumes ecVolumes, BiConsumer<VolumeId, List<Long>> scrubbed) {
+        this.scrubbed = scrubbed;
         this.ecVolumes = ecVolumes;
     }
 
@@ -38,11 +42,13 @@ final class ShardScrubs {
     void run(EcVolume volume, VolumeScrubMode mode, BooleanSupplier cancelled, ScrubEcVolumeResponse.Builder response)
             throws IOException {
         boolean broken = false;
+        List<Long> corruptKeys = List.of();
         if (mode == VolumeScrubMode.FULL) {
             EcScrub.Result files = EcScrub.run(volume, ecVolumes.stored(volume), cancelled);
             response.setTotalFiles(response.getTotalFiles() + files.files());
             add(response, volume, files.details());
             broken = files.broken() > 0;
+            corruptKeys = files.corruptKeys();
         } else {
             response.setTotalFiles(response.getTotalFiles() + volume.files() - volume.deletedFiles());
         }
@@ -62,7 +68,11 @@ final class ShardScrubs {
                         .setVolumeId(volume.id().bits()));
             }
             broken |= shards.brokenBits() != 0;
+            if (shards.brokenBits() != 0)
+                corruptKeys =
+                        EcScrub.run(volume, ecVolumes.stored(volume), cancelled).corruptKeys();
         }
+        scrubbed.accept(volume.id(), corruptKeys);
         if (broken) response.addBrokenVolumeIds(volume.id().bits());
     }
 

@@ -144,12 +144,14 @@ final class EcFileReads {
     /** Falls back to another server, which may already have the regular volume if a decode has unmounted the shards. */
     private Response afterFailure(Request request, ReadRequest readRequest, IOException failure)
             throws InterruptedException {
-        metrics.readFailed();
-        LOG.error("{} {} failed: {}", request.method(), request.rawPath(), failure.getMessage());
+        contents.failed(readRequest.id(), failure);
         Optional<Response> remote =
                 remoteReads.readFromIntactReplica(request, readRequest.id().volume());
         if (remote.isPresent()) return remote.get();
         return Response.error(
-                500, "file is unavailable because too few shards of its volume are readable; see the server log");
+                500,
+                failure instanceof CorruptRecordException
+                        ? "the file is corrupt and cannot be reconstructed from the other shards"
+                        : "file is unavailable because too few shards of its volume are readable; see the server log");
     }
 }

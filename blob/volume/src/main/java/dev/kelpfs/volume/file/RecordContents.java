@@ -86,15 +86,13 @@ final class RecordContents {
         }
     }
 
-    /** Counts and logs a failed read, and requests the repair of a corrupt record. Never blocks. */
+    /** Counts and logs a failed read, and requests the repair of a corrupt record or, failing that, its listing. Never blocks. */
     void failed(FileId id, IOException reason) {
         metrics.readFailed();
         LOG.error("failed to read {}: {}", id, reason.getMessage());
         if (!(reason instanceof CorruptRecordException)) return;
         metrics.corruptRecord();
-        if (store.volume(id.volume())
-                .filter(volume -> volume.placement().replicaCount() > 1)
-                .isPresent()) healing.request(id.volume(), id.key());
+        healing.request(id.volume(), id.key());
     }
 
     /** Reads corrupt blocks from the other shards. Searches for the corrupt shard only once per stream. */

@@ -23,16 +23,15 @@ import dev.kelpfs.wire.volume.ReadVolumeFileStatusRequest;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusResponse;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
 import dev.kelpfs.wire.volume.VolumeServerGrpc.VolumeServerBlockingStub;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -45,7 +44,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Repairs corrupt records from other replicas of the volume. A record is stored only if its checksum is valid, its
- * length matches the index, and the file was not modified or deleted in the meantime. Thread-safe.
+ * length matches the index, and the file was not modified or deleted in the meantime. Records that stay corrupt are added to {@link CorruptRecords}. Thread-safe.
  */
 public final class RecordHealing implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordHealing.class);
@@ -61,10 +60,9 @@ public final class RecordHealing implements AutoCloseable {
     private final Supplier<String> self;
     private final RpcChannels channels;
     private final ScrubMetrics metrics;
-    private final BlockingQueue<CorruptRecord> queue = new ArrayBlockingQueue<>(MAX_QUEUED);
+    private final CorruptRecords unrepaired;
+    private final BlockingQueue<CorruptRecords.Id> queue = new ArrayBlockingQueue<>(MAX_QUEUED);
     private final Thread worker = Thread.ofVirtual().name("kelp-healing").unstarted(this::work);
-
-    private record CorruptRecord(VolumeId volume, long keyBits) {}
 
     /**
      * Creates a healer.
@@ -72,36 +70,58 @@ public final class RecordHealing implements AutoCloseable {
      * @param self this server's {@code host:port} as registered with the master
      */
     public RecordHealing(
-            Store store, ReplicaLocator locations, Supplier<String> self, RpcChannels channels, ScrubMetrics metrics) {
+            Store store,
+            CorruptRecords unrepaired,
+            ReplicaLocator locations,
+            Supplier<String> self,
+            RpcChannels channels,
+            ScrubMetrics metrics) {
         this.store = store;
+        this.unrepaired = unrepaired;
         this.locations = locations;
         this.self = self;
         this.channels = channels;
         this.metrics = metrics;
     }
 
-    /** Starts processing the repairs queued by {@link #request}. */
+    /** Starts processing the repairs queued by {@link #request}, and retries those that failed before a restart. */
     public RecordHealing start() {
+        unrepaired.listed().forEach(id -> request(id.volume(), id.key()));
         worker.start();
         return this;
     }
 
     /** Queues the repair of a record that a read found to be corrupt. Never blocks. */
     public void request(VolumeId volume, NeedleKey key) {
-        if (!queue.offer(new CorruptRecord(volume, key.bits())))
+        if (!queue.offer(new CorruptRecords.Id(volume, key)))
             LOG.debug("repair queue is full; dropping corrupt record {},{}", volume, key);
+    }
+
+    /**
+     * Lists the corrupt records of a replica that was just copied to this server, and queues their repair. Blocks.
+     *
+     * @param keys the keys of the corrupt records
+     */
+    public void received(VolumeId volume, Collection<Long> keys) {
+        unrepaired.verify(volume, keys);
+        keys.forEach(key -> request(volume, new NeedleKey(key)));
     }
 
     private void work() {
         try {
             while (true) {
-                List<CorruptRecord> found = new ArrayList<>(List.of(queue.take()));
+                Set<CorruptRecords.Id> found = new HashSet<>(Set.of(queue.take()));
                 queue.drainTo(found);
                 Map<VolumeId, Set<Long>> byVolume = new HashMap<>();
-                for (CorruptRecord record : found)
-                    byVolume.computeIfAbsent(record.volume, _ -> new HashSet<>())
-                            .add(record.keyBits);
-                byVolume.forEach((id, keys) -> store.volume(id).ifPresent(volume -> heal(volume, keys)));
+                for (CorruptRecords.Id record : found)
+                    byVolume.computeIfAbsent(record.volume(), _ -> new HashSet<>())
+                            .add(record.key().bits());
+                try {
+                    byVolume.forEach((id, keys) -> store.volume(id).ifPresent(volume -> restore(volume, keys)));
+                    unrepaired.update(found, false);
+                } catch (RuntimeException e) {
+                    LOG.error("failed to repair corrupt records", e);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -109,12 +129,18 @@ public final class RecordHealing implements AutoCloseable {
     }
 
     /**
-     * Repairs records from other replicas. Blocks.
+     * Repairs the corrupt records that a scrub found, and updates the list of unrepaired records. Blocks.
      *
      * @param keys the keys of the corrupt records
      * @return the number of records that are now intact or were deleted in the meantime
      */
     public int heal(Volume volume, Collection<Long> keys) {
+        int healed = restore(volume, keys);
+        unrepaired.verify(volume.id(), keys);
+        return healed;
+    }
+
+    private int restore(Volume volume, Collection<Long> keys) {
         if (keys.isEmpty() || !(locations.locate(volume.id()) instanceof LocationResult.Found(var holders))) return 0;
         Set<Long> remaining = new HashSet<>(keys);
         for (ReplicaLocation holder : holders) {
@@ -155,12 +181,22 @@ public final class RecordHealing implements AutoCloseable {
                     .setOffset(IndexEntry.offset(found.getValue()))
                     .setSize(bodyBytes)
                     .build();
-            ByteBuffer blob = stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES)
-                    .readNeedleBlob(request)
-                    .getNeedleBlob()
-                    .asReadOnlyByteBuffer();
+            ByteBuffer blob;
+            try {
+                blob = stub.withDeadlineAfter(RPC_TIMEOUT_MINUTES, TimeUnit.MINUTES)
+                        .readNeedleBlob(request)
+                        .getNeedleBlob()
+                        .asReadOnlyByteBuffer();
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNKNOWN) throw e;
+                // The record is corrupt there too, but the remaining records may be intact.
+                LOG.warn("{}: {} returned no record: {}", volume, holder, GrpcStatusText.of(e.getStatus()));
+                continue;
+            }
             RawRecord record =
                     RawRecord.of(blob, volume.version(), bodyBytes, source, IndexEntry.offset(found.getValue()));
+            // After a concurrent vacuum, another file of the same length may be stored at this offset.
+            if (record.metadata().key().bits() != found.getKey()) continue;
             Optional<AppendResult> result = volume.records().restore(new NeedleKey(found.getKey()), record);
             boolean intact = result.isEmpty()
                     || result.get() instanceof AppendResult.Stored

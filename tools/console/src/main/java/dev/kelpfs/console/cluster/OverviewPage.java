@@ -13,8 +13,10 @@ import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.shell.cluster.Corruption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The dashboard: cluster health, capacity and request load. */
 public final class OverviewPage {
@@ -48,7 +50,7 @@ public final class OverviewPage {
                 <a href="?range=day"{}>24 hours</a></ul></nav></div>
                 <div class="charts">{}{}</div></section>
                 """,
-                        health(view),
+                        health(view, cluster.servers().corruption()),
                         capacity(),
                         current(span == Span.HOUR),
                         current(span == Span.DAY),
@@ -73,8 +75,11 @@ public final class OverviewPage {
         return isCurrent ? new Html(" aria-current=\"true\"") : Html.NONE;
     }
 
-    private static Html health(ClusterStatus view) {
-        List<Problem> problems = view.problems();
+    private static Html health(ClusterStatus view, Corruption corruption) {
+        List<Problem> problems = Stream.concat(
+                        corruption.problems().stream().map(text -> new Problem(Html.of("Corruption: {}", text), true)),
+                        view.problems().stream())
+                .toList();
         long servers = view.topology().nodes().count();
         if (problems.isEmpty()) {
             return Html.of("""

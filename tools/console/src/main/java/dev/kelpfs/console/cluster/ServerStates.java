@@ -3,6 +3,7 @@ package dev.kelpfs.console.cluster;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.client.VolumeServerRpc;
+import dev.kelpfs.shell.cluster.Corruption;
 import dev.kelpfs.shell.topology.NodeView;
 import dev.kelpfs.wire.volume.DiskStatus;
 import dev.kelpfs.wire.volume.VolumeServerStatusRequest;
@@ -27,6 +28,8 @@ final class ServerStates {
     private final VolumeServerRpc volumeServers;
     private volatile Map<String, VolumeServerStatusResponse> byNode = Map.of();
 
+    private volatile Corruption corruption = Corruption.NONE;
+
     /** File system usage, in bytes. */
     record Space(long used, long free) {
         long all() {
@@ -42,6 +45,7 @@ final class ServerStates {
     void refresh(List<NodeView> nodes) {
         Map<String, VolumeServerStatusResponse> responses = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            threads.execute(() -> corruption = Corruption.fetch(volumeServers, nodes, TIMEOUT));
             for (NodeView node : nodes)
                 node.server().ifPresent(server -> threads.execute(() -> refresh(node.id(), server, responses)));
         }
@@ -69,6 +73,11 @@ final class ServerStates {
      */
     Optional<VolumeServerStatusResponse> of(String node) {
         return Optional.ofNullable(byNode.get(node));
+    }
+
+    /** Returns the corruption that the servers could not repair. */
+    Corruption corruption() {
+        return corruption;
     }
 
     /** Returns the total space of all servers, or empty if none has responded. */

@@ -2,12 +2,17 @@ package dev.kelpfs.shell.client;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.wire.kelp.CorruptRecord;
+import dev.kelpfs.wire.kelp.CorruptionRequest;
+import dev.kelpfs.wire.kelp.VolumesGrpc;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
 import dev.kelpfs.wire.volume.VolumeServerGrpc.VolumeServerBlockingStub;
 import dev.kelpfs.wire.volume.VolumeServerStatusRequest;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -17,6 +22,23 @@ public final class VolumeServerRpc {
 
     public VolumeServerRpc(RpcChannels channels) {
         this.channels = channels;
+    }
+
+    /**
+     * Returns a server's corrupt records that could not be repaired; empty for SeaweedFS servers.
+     *
+     * @throws ServerCallException if the server rejects the request or times out
+     */
+    public List<CorruptRecord> corruptRecords(ServerAddress server, Duration timeout) throws ServerCallException {
+        try {
+            return VolumesGrpc.newBlockingStub(channels.to(server))
+                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .corruption(CorruptionRequest.getDefaultInstance())
+                    .getRecordsList();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) return List.of();
+            throw ServerCallException.of("corruption query", "volume server " + server, e);
+        }
     }
 
     /**

@@ -9,10 +9,12 @@ import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.ShellSession;
+import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.shell.topology.DiskUsage;
 import dev.kelpfs.shell.topology.NodeView;
 import io.grpc.Status;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -55,7 +57,8 @@ public final class ClusterCheckCommand implements ShellCommand {
                 Reports problems and how to fix them: volume servers that are down or excluded from writes, offline filers,
                 masters that are unreachable, lagging or blocked, volumes with conflicting replicas, and a lack of volume
                 slots. Then has each master, volume server and filer ping the servers that it talks to, and shows the
-                round-trip time and clock skew. Fails if any problem is found.""";
+                round-trip time and clock skew. Also lists the paths of files with corrupt data that could not be repaired.
+                Fails if any problem is found.""";
     }
 
     @Override
@@ -83,6 +86,7 @@ public final class ClusterCheckCommand implements ShellCommand {
         Health health = Health.fetch(session.masters());
         List<String> problems = new ArrayList<>(problems(topology, !filers.isEmpty()));
         problems.addAll(health.problems());
+        addCorruption(run, topology, !filers.isEmpty(), problems);
         if (!json) {
             run.out()
                     .println("Topology volumeSizeLimit:" + topology.volumeSizeLimitMb() + " MB "
@@ -106,6 +110,21 @@ public final class ClusterCheckCommand implements ShellCommand {
         if (failed > 0 || !problems.isEmpty()) {
             throw new CommandException(failed + " of " + pings.size() + " pings failed, " + problems.size()
                     + (problems.size() == 1 ? " other problem" : " other problems"));
+        }
+    }
+
+    /** Adds the unrepaired corruption and, if there is any, the paths of the affected files. */
+    private static void addCorruption(
+            CommandRun run, ClusterTopology topology, boolean hasFilers, List<String> problems) {
+        Corruption corruption =
+                Corruption.fetch(run.session().volumeServers(), topology.nodes().toList(), MasterRpc.SHORT_TIMEOUT);
+        problems.addAll(corruption.failures());
+        problems.addAll(corruption.problems());
+        if (corruption.byServer().isEmpty() || !hasFilers) return;
+        try (Progress progress = run.progress("finding corrupt files", "entries")) {
+            corruption.findFiles(run.session().filer().client(), progress, problems::add);
+        } catch (IOException | ServerCallException e) {
+            problems.add("failed to list the corrupt files: " + e.getMessage());
         }
     }
 
