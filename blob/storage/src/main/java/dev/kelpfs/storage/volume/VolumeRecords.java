@@ -6,6 +6,7 @@ import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.needle.CorruptRecordException;
+import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
@@ -66,9 +67,7 @@ public final class VolumeRecords {
      */
     public Optional<AppendResult> restore(NeedleKey key, RawRecord record) throws IOException {
         return storeIf(
-                entry -> IndexEntry.isLive(entry)
-                        && IndexEntry.bodyBytes(entry) == record.bodyBytes()
-                        && isCorrupt(key, entry),
+                entry -> IndexEntry.isLive(entry) && isSameFile(key, entry, record) && isCorrupt(key, entry),
                 key,
                 record,
                 Durability.POWER_LOSS);
@@ -137,6 +136,30 @@ public final class VolumeRecords {
         if (volume.log().generation.revision != expected.revision) return false;
         if (IndexEntry.isLive(expected.entry)) return entry == expected.entry;
         return !IndexEntry.isLive(entry) && (entry == IndexEntry.ABSENT) == (expected.entry == IndexEntry.ABSENT);
+    }
+
+    /**
+     * Returns whether another replica's record has the length of the local one. The data lengths are compared too,
+     * because replicas can encode the same metadata differently.
+     */
+    private boolean isSameFile(NeedleKey key, long entry, RawRecord record) throws IOException {
+        int bodyBytes = IndexEntry.bodyBytes(entry);
+        if (bodyBytes == record.bodyBytes()) return true;
+        if (bodyBytes == 0) return false;
+        FileGeneration generation = volume.log().generation;
+        try {
+            NeedleMetadata local = RecordReader.metadata(
+                    generation.dat,
+                    generation.datPath,
+                    generation.version,
+                    IndexEntry.offset(entry),
+                    key.bits(),
+                    bodyBytes);
+            return local.dataBytes() == record.metadata().dataBytes()
+                    && local.hasCookie(record.metadata().cookie());
+        } catch (CorruptRecordException e) {
+            return false;
+        }
     }
 
     private boolean isCorrupt(NeedleKey key, long entry) throws IOException {

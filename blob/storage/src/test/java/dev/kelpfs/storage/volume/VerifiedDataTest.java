@@ -7,7 +7,9 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.needle.CorruptRecordException;
+import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.NeedleRecord;
+import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.testkit.Seed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -91,6 +93,20 @@ class VerifiedDataTest {
         }
         assertThat(isCached(2)).isFalse();
         assertThat(isCached(records - 1)).isTrue();
+    }
+
+    @Test
+    void readsRecordRestoredFromReplicaWithOtherMetadata() throws IOException {
+        flip(DATA_AT);
+        NeedleDraft.Builder other =
+                NeedleDraft.of(Volumes.key(1), Volumes.cookie(1)).name("name");
+        RawRecord shorter =
+                Volumes.raw(volume.version(), other.data(ByteBuffer.allocate(1)).build());
+        assertThat(volume.records().restore(Volumes.key(1), shorter)).isEmpty();
+        RawRecord same = Volumes.raw(
+                volume.version(), other.data(ByteBuffer.wrap(content)).build());
+        assertThat(volume.records().restore(Volumes.key(1), same)).isPresent();
+        assertThat(read(1, 0, BYTES)).isEqualTo(content);
     }
 
     private byte[] read(long key, int from, int end) throws IOException {

@@ -87,6 +87,9 @@ public final class ErasureCodedVolume {
     public Optional<FoundNeedle> findReconstructed(NeedleKey key) throws IOException {
         long entry = volume.find(key.bits());
         if (!IndexEntry.isLive(entry)) return Optional.empty();
+        FoundNeedle.Location location =
+                found(lookup(key, entry, reads.stored(volume))).orElseThrow().location();
+        healing.requireRecoverable(location);
         long bytes = volume.parameters().version().recordBytes(IndexEntry.bodyBytes(entry));
         int recordShards = 0;
         for (StripeLayout.Range range : volume.layout().ranges(IndexEntry.offset(entry), bytes))
@@ -109,7 +112,8 @@ public final class ErasureCodedVolume {
                     if (failure == null || Integer.bitCount(excluded) == 1) throw e;
                 }
             }
-            throw Objects.requireNonNull(failure);
+            healing.markUnrecoverable(location, Objects.requireNonNull(failure));
+            throw failure;
         } finally {
             healing.suspect(volume, suspects);
         }

@@ -1,5 +1,7 @@
 package dev.kelpfs.volume.ec;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
@@ -9,9 +11,11 @@ import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.ec.ShardCheck;
 import dev.kelpfs.storage.ec.ShardCheck.CorruptBlock;
 import dev.kelpfs.storage.ec.ShardSource;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.throttle.ByteRateLimiter;
 import dev.kelpfs.storage.throttle.Sleeper;
 import dev.kelpfs.storage.throttle.WorkCancelledException;
+import dev.kelpfs.storage.volume.FoundNeedle;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -38,6 +42,12 @@ final class ShardHealing {
     /** The delay after a check is at least this multiple of the check's duration. */
     private static final int BACKOFF_FACTOR = 10;
 
+    /** How long reads of a record fail immediately after a search for its corrupt shards has failed. */
+    private static final Duration UNRECOVERABLE_TTL = Duration.ofSeconds(30);
+
+    private static final int MAX_UNRECOVERABLE = 10_000;
+
+    private final Cache<FoundNeedle.Location, CorruptRecordException> unrecoverable;
     private final EcStore store;
     private final ShardReads reads;
     private final ShardCalls calls;
@@ -73,6 +83,24 @@ final class ShardHealing {
         this.self = self;
         this.ticker = ticker;
         this.bytesPerSecond = bytesPerSecond;
+        this.unrecoverable = Caffeine.newBuilder()
+                .maximumSize(MAX_UNRECOVERABLE)
+                .expireAfterWrite(UNRECOVERABLE_TTL)
+                .ticker(ticker::nanos)
+                .executor(Runnable::run)
+                .build();
+    }
+
+    /** Records that no combination of shards yields a valid record. */
+    void markUnrecoverable(FoundNeedle.Location record, CorruptRecordException failure) {
+        unrecoverable.put(record, failure);
+    }
+
+    /** Throws if the record was recently found unrecoverable, so that retrying clients do not repeat the costly search. */
+    void requireRecoverable(FoundNeedle.Location record) throws CorruptRecordException {
+        CorruptRecordException last = unrecoverable.getIfPresent(record);
+        if (last != null)
+            throw new CorruptRecordException(last.file(), last.offset(), "reconstruction failed recently");
     }
 
     /**

@@ -118,17 +118,19 @@ public final class InProcessFiles {
         Volume volume = store.volume(id.volume())
                 .orElseThrow(() -> new HttpException(NOT_FOUND, "volume " + id.volume() + " is not on this server"));
         if (file.data.length > fileLimitBytes) throw UploadBuffers.overLimit(fileLimitBytes);
-        NeedleDraft record = NeedleDraft.of(id.key(), id.cookie())
+        NeedleDraft.Builder draft = NeedleDraft.of(id.key(), id.cookie())
                 .data(file.data.length == 0 ? List.of() : List.of(ByteBuffer.wrap(file.data)))
                 .lastModified(clock.instant().getEpochSecond())
                 .compressed(file.gzipped)
-                .keepingStoredTime()
-                .build();
+                .keepingStoredTime();
         if (volume.placement().replicaCount() == 1) {
             appender.appendPreferInline(
-                    volume, id, record, file.synced ? Durability.POWER_LOSS : Durability.PROCESS_DEATH);
+                    volume, id, draft.build(), file.synced ? Durability.POWER_LOSS : Durability.PROCESS_DEATH);
             return;
         }
+        // The other replicas store an empty name and type. Replicas are compared by record length, so store them here
+        // too.
+        NeedleDraft record = draft.name("").mime("").build();
         List<String> peers = replicas.peers(volume);
         // Skip the fsync here: with replication, all servers fsync in parallel after the write has been sent to the
         // peers.

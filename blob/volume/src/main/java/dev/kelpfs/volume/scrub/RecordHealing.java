@@ -9,8 +9,10 @@ import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.storage.volume.AppendResult;
+import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.location.LocationResult;
 import dev.kelpfs.volume.location.ReplicaLocation;
@@ -197,12 +199,27 @@ public final class RecordHealing implements AutoCloseable {
                     RawRecord.of(blob, volume.version(), bodyBytes, source, IndexEntry.offset(found.getValue()));
             // After a concurrent vacuum, another file of the same length may be stored at this offset.
             if (record.metadata().key().bits() != found.getKey()) continue;
-            Optional<AppendResult> result = volume.records().restore(new NeedleKey(found.getKey()), record);
-            boolean intact = result.isEmpty()
-                    || result.get() instanceof AppendResult.Stored
-                    || result.get() instanceof AppendResult.Unchanged;
-            if (intact) remaining.remove(found.getKey());
-            else LOG.warn("{}: failed to replace a corrupt record: {}", volume, result.get());
+            NeedleKey key = new NeedleKey(found.getKey());
+            Optional<AppendResult> result = volume.records().restore(key, record);
+            boolean stored = result.isPresent()
+                    && (result.get() instanceof AppendResult.Stored || result.get() instanceof AppendResult.Unchanged);
+            if (stored || !isCorrupt(volume, key)) remaining.remove(key.bits());
+            else
+                LOG.warn(
+                        "{}: failed to replace the corrupt record of key {}: {}",
+                        volume,
+                        key,
+                        result.map(String::valueOf).orElse(holder + " has a different version"));
+        }
+    }
+
+    private static boolean isCorrupt(Volume volume, NeedleKey key) throws IOException {
+        if (!(volume.find(key) instanceof FindResult.Hit hit)) return false;
+        try (hit) {
+            hit.needle().verify();
+            return false;
+        } catch (CorruptRecordException e) {
+            return true;
         }
     }
 
