@@ -361,6 +361,7 @@ final class VolumeServerParts {
                         environment.ticker(),
                         master::volumesChanged,
                         locations,
+                        healing::received,
                         config.limits().scrubBytesPerSecond()),
                 shards));
         return withInterceptors(combined, state);

@@ -9,8 +9,10 @@ import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.files.VolumeInfoFile;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.Durability;
+import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeOpener;
 import java.io.IOException;
@@ -48,7 +50,7 @@ final class EcDecoder {
      * Writes the volume's files without mounting it. The shards are kept.
      *
      * @return the number of live files; if 0, nothing is written
-     * @throws IOException on a disk error, an unreadable shard or cancellation, in which case nothing is written
+     * @throws IOException on a disk error, an unreadable shard, a corrupt record or cancellation, in which case nothing is written
      */
     long decode() throws IOException {
         long[] live = {0};
@@ -132,9 +134,26 @@ final class EcDecoder {
                             "failed to delete key " + Long.toHexString(key) + " from decoded " + plain + ": " + result);
                 }
             }
+            verify(plain);
         } finally {
             plain.unmount(true);
         }
+    }
+
+    /** Verifies every live record, because the shards that could repair a corrupt one are deleted after decoding. */
+    private void verify(Volume plain) throws IOException {
+        volume.forEachRow((_, key, _) -> {
+            if (cancelled.getAsBoolean()) throw new IOException("decoding of " + volume + " was cancelled");
+            if (!(plain.find(new NeedleKey(key)) instanceof FindResult.Hit hit)) return;
+            try (hit) {
+                hit.needle().verify();
+            } catch (CorruptRecordException e) {
+                throw new IOException(
+                        "key " + new NeedleKey(key) + " of " + volume
+                                + " is corrupt, so nothing was decoded; run ec.scrub, then cluster.check",
+                        e);
+            }
+        });
     }
 
     /**

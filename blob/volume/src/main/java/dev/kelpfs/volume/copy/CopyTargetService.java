@@ -24,7 +24,10 @@ import dev.kelpfs.wire.volume.VolumeTailReceiverRequest;
 import dev.kelpfs.wire.volume.VolumeTailReceiverResponse;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +52,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
     private final TailReceiver tailReceiver;
     private final Runnable volumesChanged;
     private final ReplicaLocator locations;
+    private final BiConsumer<VolumeId, List<Long>> received;
     private final long bytesPerSecond;
     private final LongTaskThreads threads = new LongTaskThreads("incoming copies are", MAX_CONCURRENT);
 
@@ -56,6 +60,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
      * Creates the service.
      *
      * @param volumesChanged reports changed volumes to the master
+     * @param received called for each mounted copy with the keys of the records that were corrupt in its source
      * @param bytesPerSecond the default rate limit for requests that do not specify one; 0 for none
      */
     public static CopyTargetService of(
@@ -66,10 +71,19 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
             Ticker ticker,
             Runnable volumesChanged,
             ReplicaLocator locations,
+            BiConsumer<VolumeId, List<Long>> received,
             long bytesPerSecond) {
         VolumeCopier copier = new VolumeCopier(store, channels, new FileFetcher(disk, channels, ticker), ticker);
         return new CopyTargetService(
-                store, staged, disk, copier, new TailReceiver(channels), volumesChanged, locations, bytesPerSecond);
+                store,
+                staged,
+                disk,
+                copier,
+                new TailReceiver(channels),
+                volumesChanged,
+                locations,
+                received,
+                bytesPerSecond);
     }
 
     private CopyTargetService(
@@ -80,6 +94,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
             TailReceiver tailReceiver,
             Runnable volumesChanged,
             ReplicaLocator locations,
+            BiConsumer<VolumeId, List<Long>> received,
             long bytesPerSecond) {
         this.store = store;
         this.staged = staged;
@@ -88,6 +103,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
         this.copier = copier;
         this.volumesChanged = volumesChanged;
         this.locations = locations;
+        this.received = received;
         this.bytesPerSecond = bytesPerSecond;
     }
 
@@ -101,10 +117,16 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
                     "kelp-copy-in-" + id,
                     () -> complete(out, () -> {
                         try {
-                            Volume copy = copier.copy(parameters, new Reporter(response), response::isCancelled);
+                            List<Long> corruptKeys = new ArrayList<>();
+                            Volume copy = copier.copy(
+                                    parameters, new Reporter(response), response::isCancelled, corruptKeys::addAll);
                             LOG.info("copied {} from {}", copy, parameters.source());
+                            // Read the time first: a repair appends records, and the catch-up must not start after
+                            // them.
+                            long lastAppend = copy.records().lastAppendEpochNanos();
+                            received.accept(id, corruptKeys);
                             response.send(VolumeCopyResponse.newBuilder()
-                                    .setLastAppendAtNs(copy.records().lastAppendEpochNanos())
+                                    .setLastAppendAtNs(lastAppend)
                                     .build());
                             return copy;
                         } finally {

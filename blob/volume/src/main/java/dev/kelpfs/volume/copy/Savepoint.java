@@ -183,17 +183,23 @@ final class Savepoint {
                 syncDirectories();
                 restore(id);
             }
-            store.unmount(id);
-            if (!truncate(files.dat(), saved.datBytes))
-                throw new IOException(files.dat() + " is shorter than it was at the savepoint");
-            // An index that is too short was corrupted by a crash. Delete it, so that the store rebuilds it from the
-            // data file.
-            if (!truncate(files.idx(), saved.idxBytes)) disk.delete(files.idx());
-            store.mount(id);
-            if (store.volume(id).isEmpty())
-                throw new IOException("cannot roll back the copy of volume " + id + " to the savepoint");
+            truncate(files, saved.datBytes, saved.idxBytes);
         }
         release();
+    }
+
+    /** Discards everything that was appended to a volume since its files had the given lengths, and remounts it. */
+    void truncate(VolumeFiles files, long datBytes, long idxBytes) throws IOException {
+        VolumeId id = files.name().id();
+        store.unmount(id);
+        if (!truncate(files.dat(), datBytes))
+            throw new IOException(files.dat() + " is shorter than it was at the savepoint");
+        // An index that is too short was corrupted by a crash. Delete it, so that the store rebuilds it from the data
+        // file.
+        if (!truncate(files.idx(), idxBytes)) disk.delete(files.idx());
+        store.mount(id);
+        if (store.volume(id).isEmpty())
+            throw new IOException("cannot roll back the copy of volume " + id + " to the savepoint");
     }
 
     /**

@@ -27,6 +27,10 @@ import dev.kelpfs.storage.index.IndexFile;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.RawRecord;
+import dev.kelpfs.storage.scrub.Scrub;
+import dev.kelpfs.storage.scrub.ScrubDepth;
+import dev.kelpfs.storage.scrub.ScrubResult;
+import dev.kelpfs.storage.throttle.Sleeper;
 import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
@@ -44,9 +48,12 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
@@ -69,6 +76,8 @@ public final class VolumeBackup implements AutoCloseable {
     private final FileFetcher files;
     private final VolumeCopier copier;
     private final Savepoint savepoint;
+    private final Scrub scrub;
+    private final Map<VolumeId, Set<Long>> corruptKeys = new HashMap<>();
 
     private VolumeBackup(StoreEnvironment environment, Store store, Savepoint savepoint, RpcChannels channels) {
         this.disk = environment.disk();
@@ -77,6 +86,7 @@ public final class VolumeBackup implements AutoCloseable {
         this.files = new FileFetcher(disk, channels, environment.ticker());
         this.copier = new VolumeCopier(store, channels, files, environment.ticker());
         this.savepoint = savepoint;
+        this.scrub = new Scrub(environment.ticker(), Sleeper.sleeping());
     }
 
     /**
@@ -150,20 +160,23 @@ public final class VolumeBackup implements AutoCloseable {
      * Brings a volume's copy up to date.
      *
      * @param source a server that has the volume
-     * @throws IOException if the server rejects a call or does not respond, or on a disk error
+     * @throws IOException if the server rejects a call, does not respond or has corrupt files, or on a disk error
      */
     public Result update(VolumeId id, ServerAddress source, ProgressListener listener) throws IOException {
         try {
             ReadVolumeFileStatusResponse status = status(source, id);
             Optional<Volume> old = store.volume(id);
             if (old.isPresent() && isEarlierStateOf(old.get(), status)) {
-                long before = old.get().stats().datBytes();
+                VolumeStats saved = old.get().stats();
+                long before = saved.datBytes();
                 try {
                     long added = status.getDatFileSize() - before;
                     append(old.get(), status, source, bytes -> listener.received(bytes, added));
                     return result(id, false, added);
                 } catch (CorruptRecordException e) {
                     LOG.info("falling back to a full copy of volume {}: {}", id, e.getMessage());
+                    // If the full copy fails too, the next update must not take the unverified records as backed up.
+                    savepoint.truncate(old.get().files(), saved.datBytes(), saved.idxBytes());
                 }
             }
             VolumeCopier.CopyParameters parameters =
@@ -171,7 +184,10 @@ public final class VolumeBackup implements AutoCloseable {
             replace(
                     id,
                     () -> copier.copy(
-                            parameters, bytes -> listener.received(bytes, status.getDatFileSize()), () -> false));
+                            parameters,
+                            bytes -> listener.received(bytes, status.getDatFileSize()),
+                            () -> false,
+                            keys -> requireIntact(id, source, keys)));
             return result(id, true, store.volume(id).orElseThrow().stats().datBytes());
         } catch (StatusRuntimeException failure) {
             throw new IOException(
@@ -181,6 +197,13 @@ public final class VolumeBackup implements AutoCloseable {
                     "failed to copy volume " + id + " from " + source + ": " + GrpcStatusText.of(failure.getStatus()),
                     failure);
         }
+    }
+
+    private static void requireIntact(VolumeId id, ServerAddress source, List<Long> corruptKeys) throws IOException {
+        if (corruptKeys.isEmpty()) return;
+        throw new IOException("volume " + id + " on " + source + " has " + corruptKeys.size()
+                + " corrupt files, such as key " + new NeedleKey(corruptKeys.getFirst())
+                + ", so its backup was not updated; run volume.scrub, then cluster.check");
     }
 
     /**
@@ -309,8 +332,25 @@ public final class VolumeBackup implements AutoCloseable {
                         .build());
     }
 
-    /** Returns whether the backup contains this file and the file is not deleted. */
+    /**
+     * Reads every record in the backup, so that {@link #has} excludes the files that have become corrupt.
+     *
+     * @param progress called with the size of each volume after it has been read
+     */
+    public void findCorruptFiles(LongConsumer progress) throws IOException {
+        corruptKeys.clear();
+        for (Volume volume : store.volumes()) {
+            if (scrub.run(volume, ScrubDepth.RECORDS, 0, () -> false) instanceof ScrubResult.Scrubbed found)
+                corruptKeys.put(volume.id(), Set.copyOf(found.corruptKeys()));
+            progress.accept(volume.stats().datBytes());
+        }
+    }
+
+    /** Returns whether the backup contains this file, and the file is neither deleted nor known to be corrupt. */
     public boolean has(FileId file) {
+        if (corruptKeys
+                .getOrDefault(file.volume(), Set.of())
+                .contains(file.key().bits())) return false;
         Optional<Volume> copy = store.volume(file.volume());
         if (copy.isEmpty() || !(copy.get().find(file.key()) instanceof FindResult.Hit found)) return false;
         found.close();

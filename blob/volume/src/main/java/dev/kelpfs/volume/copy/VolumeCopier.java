@@ -30,6 +30,7 @@ import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -69,19 +70,32 @@ final class VolumeCopier {
      */
     record CopyParameters(VolumeId id, ServerAddress source, Optional<DiskType> diskType, long bytesPerSecond) {}
 
+    /** Decides what happens to a copy whose source has corrupt records. */
+    @FunctionalInterface
+    interface CorruptionHandler {
+        /**
+         * Called after each transfer, before the copy is mounted.
+         *
+         * @param keys the keys of the live files with corrupt records; usually empty
+         * @throws IOException to discard the copy
+         */
+        void found(List<Long> keys) throws IOException;
+    }
+
     /**
      * Copies and mounts the volume.
      *
      * @param progress called with the number of data file bytes received
      * @param cancelled polled during the copy; true aborts it and deletes the partial data
      */
-    Volume copy(CopyParameters parameters, LongConsumer progress, BooleanSupplier cancelled)
+    Volume copy(
+            CopyParameters parameters, LongConsumer progress, BooleanSupplier cancelled, CorruptionHandler corruption)
             throws StatusException, IOException {
         FileFetcher.Transfer transfer = files.transfer(parameters.bytesPerSecond, cancelled, progress);
         for (int attempt = 1; ; attempt++) {
             ReadVolumeFileStatusResponse status = status(parameters);
             try (IncomingVolume incoming = reserve(parameters, status)) {
-                fetch(parameters, status, incoming, transfer);
+                corruption.found(fetch(parameters, status, incoming, transfer));
                 // Recheck the source: this fails if the volume was deleted during the copy, so that the copy does not
                 // resurrect it.
                 status(parameters);
@@ -141,7 +155,8 @@ final class VolumeCopier {
         };
     }
 
-    private void fetch(
+    /** Fetches and verifies the files, and returns the keys of the corrupt live records. */
+    private List<Long> fetch(
             CopyParameters parameters,
             ReadVolumeFileStatusResponse status,
             IncomingVolume incoming,
@@ -176,7 +191,22 @@ final class VolumeCopier {
                 request.setExt(Tombstones.SUFFIX).build(),
                 incoming.files().tombstones(),
                 quiet);
-        if (!dat.compared() || !idx.compared()) verify(incoming, parameters, datRequest, dat, quiet);
+        ScrubResult.Scrubbed records = scrub(incoming, transfer.cancelled());
+        if (records.problems() == 0) return List.of();
+        String corruption = records.details().getFirst();
+        // A SeaweedFS source sends no whole-file checksums, so read it again to rule out a faulty transfer.
+        boolean isFaithful = (dat.compared() && idx.compared())
+                || files.checksum(parameters.source, datRequest, quiet).equals(dat.checksum());
+        if (!isFaithful) {
+            throw new IOException("the copy of volume " + parameters.id + " from " + parameters.source + " is corrupt: "
+                    + corruption);
+        }
+        LOG.warn(
+                "volume {} is corrupt on {}, and therefore in the new copy too: {}",
+                parameters.id,
+                parameters.source,
+                corruption);
+        return records.corruptKeys();
     }
 
     private FileFetcher.Fetched fetch(
@@ -190,37 +220,12 @@ final class VolumeCopier {
                 + " bytes of " + target.getFileName());
     }
 
-    /**
-     * Verifies every record's checksum, because a SeaweedFS source sends no whole-file checksums. If a record is
-     * corrupt, the source is read again; the copy is accepted if the source has the same corruption.
-     */
-    private void verify(
-            IncomingVolume incoming,
-            CopyParameters parameters,
-            CopyFileRequest dat,
-            FileFetcher.Fetched fetched,
-            FileFetcher.Transfer transfer)
-            throws IOException {
-        Optional<String> corruption = corruption(incoming, transfer.cancelled());
-        if (corruption.isEmpty()) return;
-        if (!files.checksum(parameters.source, dat, transfer).equals(fetched.checksum())) {
-            throw new IOException("the copy of volume " + parameters.id + " from " + parameters.source + " is corrupt: "
-                    + corruption.get());
-        }
-        LOG.warn(
-                "volume {} is corrupt on {}, and therefore in the new copy too: {}",
-                parameters.id,
-                parameters.source,
-                corruption.get());
-    }
-
-    private Optional<String> corruption(IncomingVolume incoming, BooleanSupplier cancelled) throws IOException {
+    private ScrubResult.Scrubbed scrub(IncomingVolume incoming, BooleanSupplier cancelled) throws IOException {
         Volume copy = incoming.open();
         try {
             return switch (new Scrub(ticker, Sleeper.sleeping()).run(copy, ScrubDepth.RECORDS, 0, cancelled)) {
                 case ScrubResult.Cancelled _, ScrubResult.Unmounted _ -> throw new WorkCancelledException();
-                case ScrubResult.Scrubbed scrubbed ->
-                    scrubbed.details().stream().findFirst();
+                case ScrubResult.Scrubbed scrubbed -> scrubbed;
             };
         } finally {
             copy.unmount(false);

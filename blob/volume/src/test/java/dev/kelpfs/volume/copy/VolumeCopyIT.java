@@ -152,7 +152,8 @@ class VolumeCopyIT {
             assertThatThrownBy(() -> copier.copy(
                             new VolumeCopier.CopyParameters(id, source.address(), Optional.empty(), 0),
                             _ -> {},
-                            () -> store.volume(id).isPresent()))
+                            () -> store.volume(id).isPresent(),
+                            _ -> {}))
                     .hasMessageContaining("was cancelled");
             assertThat(store.volume(id)).isEmpty();
             assertThat(data.resolve("3.dat")).doesNotExist();

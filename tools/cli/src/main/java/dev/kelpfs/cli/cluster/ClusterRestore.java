@@ -79,6 +79,9 @@ final class ClusterRestore {
         }
         if (checkpoint.isEmpty()) requireEmpty(topology);
         if (saved.rollBack()) log.accept("the last cluster.backup run did not complete; restoring the previous backup");
+        try (Progress progress = context.progress().start("verifying the backup", "volumes", false)) {
+            saved.volumes().findCorruptFiles(bytes -> progress.add(1, bytes));
+        }
         saved.metadata().read(record -> {
             entryCount++;
             if (!saved.hasAll(record.getEntry().getChunksList())) reportLost(record);
