@@ -182,9 +182,18 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** Starts a filer and waits until the shell can discover it through the master. */
     public Server startFiler() throws IOException, InterruptedException {
-        Server started = add(ClusterBuilder.filer(directory.resolve("names"), identity())
-                        .withoutLocalVolumes())
-                .server();
+        return startFiler(false);
+    }
+
+    /**
+     * Like {@link #startFiler()}.
+     *
+     * @param usesLocalVolumes whether the filer calls the most recently started volume server directly, as in {@code weed server}
+     */
+    public Server startFiler(boolean usesLocalVolumes) throws IOException, InterruptedException {
+        ServerFactory factory = ClusterBuilder.filer(directory.resolve("names"), identity());
+        Server started =
+                add(usesLocalVolumes ? factory : factory.withoutLocalVolumes()).server();
         filer = started;
         files = cluster.files();
         Await.until(

@@ -45,12 +45,16 @@ final class AllProtocolsCluster implements AutoCloseable {
     private final List<ProtocolAdapter> protocols = new ArrayList<>();
 
     AllProtocolsCluster(TestDirectory directory, Disk disk) throws Exception {
+        this(directory, disk, false);
+    }
+
+    AllProtocolsCluster(TestDirectory directory, Disk disk, boolean usesLocalVolumes) throws Exception {
         cluster = new InProcessCluster(directory, disk);
         resources.push(cluster);
         cluster.startServer("data1", "r1");
         cluster.startServer("data2", "r2");
         cluster.startServer("data3", "r2");
-        cluster.startFiler();
+        cluster.startFiler(usesLocalVolumes);
         filer = FilerClient.connect(FilerClientOptions.of(cluster.filer()));
         resources.push(filer);
         open(new HttpAdapter(cluster.filer()));

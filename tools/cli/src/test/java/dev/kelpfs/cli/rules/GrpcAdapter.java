@@ -10,6 +10,8 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FullEntry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -38,6 +40,13 @@ record GrpcAdapter(FilerClient filer, InProcessCluster cluster, Path backup) imp
                 Operation.COPY_DIRECTORY_IN,
                 Operation.DELETE_BATCH,
                 Operation.EDIT);
+    }
+
+    @Override
+    public void read(String path, int from, int count, OutputStream out) throws Exception {
+        try (InputStream in = filer.data().open(filer.find(path).orElseThrow(), from, count)) {
+            ProtocolAdapter.copy(in, count, out);
+        }
     }
 
     @Override

@@ -4,11 +4,13 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.hadoop.KelpFileSystem;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.Set;
 import org.apache.hadoop.conf.Configuration;
+import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.Options.Rename;
@@ -43,6 +45,14 @@ final class HadoopAdapter implements ProtocolAdapter {
                 Operation.COPY_DIRECTORY_IN,
                 Operation.DELETE_BATCH,
                 Operation.EDIT);
+    }
+
+    @Override
+    public void read(String path, int from, int count, OutputStream out) throws Exception {
+        try (FSDataInputStream in = files.open(new Path(path))) {
+            in.seek(from);
+            ProtocolAdapter.copy(in, count, out);
+        }
     }
 
     @Override

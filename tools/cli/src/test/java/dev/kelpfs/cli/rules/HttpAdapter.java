@@ -2,6 +2,8 @@ package dev.kelpfs.cli.rules;
 
 import dev.kelpfs.core.ServerAddress;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -31,6 +33,24 @@ final class HttpAdapter implements ProtocolAdapter {
     @Override
     public Set<Operation> unsupported() {
         return EnumSet.of(Operation.RESTORE, Operation.COPY_DIRECTORY_IN, Operation.DELETE_BATCH);
+    }
+
+    @Override
+    public void read(String path, int from, int count, OutputStream out) throws Exception {
+        read(http, request(path), from, count, out);
+    }
+
+    /** Sends a range request and copies the response. */
+    static void read(HttpClient http, HttpRequest.Builder request, int from, int count, OutputStream out)
+            throws Exception {
+        HttpResponse<InputStream> response = http.send(
+                request.header("Range", "bytes=" + from + "-" + (from + count - 1))
+                        .build(),
+                BodyHandlers.ofInputStream());
+        try (InputStream body = response.body()) {
+            if (response.statusCode() >= 300) throw new IOException("status " + response.statusCode());
+            ProtocolAdapter.copy(body, count, out);
+        }
     }
 
     @Override

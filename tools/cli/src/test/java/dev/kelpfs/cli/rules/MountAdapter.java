@@ -9,6 +9,8 @@ import dev.kelpfs.mount.MountOptions;
 import dev.kelpfs.mount.filer.IdMap;
 import dev.kelpfs.mount.kernel.Restart;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -78,6 +80,13 @@ final class MountAdapter implements ProtocolAdapter {
                 Operation.COPY_DIRECTORY_IN,
                 Operation.DELETE_BATCH,
                 Operation.DELETE_ABOVE);
+    }
+
+    @Override
+    public void read(String path, int from, int count, OutputStream out) throws Exception {
+        try (FileChannel file = FileChannel.open(local(path))) {
+            ProtocolAdapter.copy(Channels.newInputStream(file.position(from)), count, out);
+        }
     }
 
     @Override

@@ -2,6 +2,8 @@ package dev.kelpfs.cli.rules;
 
 import dev.kelpfs.s3.operation.S3Operation;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URI;
 import java.util.EnumSet;
 import java.util.Set;
@@ -77,6 +79,17 @@ final class S3Adapter implements ProtocolAdapter {
                 Operation.RENAME_DIRECTORY,
                 Operation.MOVE_ABOVE,
                 Operation.DELETE_ABOVE);
+    }
+
+    @Override
+    public void read(String path, int from, int count, OutputStream out) throws Exception {
+        String[] names = path.substring(BUCKETS.length()).split("/", 2);
+        try (InputStream in = client.getObject(
+                request -> request.bucket(names[0]).key(names[1]).range("bytes=" + from + "-" + (from + count - 1)))) {
+            ProtocolAdapter.copy(in, count, out);
+        } catch (SdkServiceException e) {
+            throw new IOException(e);
+        }
     }
 
     @Override

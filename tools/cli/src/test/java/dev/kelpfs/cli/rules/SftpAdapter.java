@@ -57,6 +57,19 @@ final class SftpAdapter implements ProtocolAdapter {
     }
 
     @Override
+    public void read(String path, int from, int count, OutputStream out) throws Exception {
+        byte[] buffer = new byte[32 << 10];
+        try (CloseableHandle file = files.open(path, OpenMode.Read)) {
+            for (int done = 0; done < count; ) {
+                int bytes = files.read(file, from + done, buffer, 0, Math.min(buffer.length, count - done));
+                if (bytes < 0) return;
+                out.write(buffer, 0, bytes);
+                done += bytes;
+            }
+        }
+    }
+
+    @Override
     public void run(Operation operation, String from, String to) throws Exception {
         try {
             switch (operation) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.rules;
 
+import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -35,6 +36,11 @@ final class WebDavAdapter implements ProtocolAdapter {
     }
 
     @Override
+    public void read(String path, int from, int count, OutputStream out) throws Exception {
+        HttpAdapter.read(http, request(path), from, count, out);
+    }
+
+    @Override
     public void run(Operation operation, String from, String to) throws Exception {
         switch (operation) {
             case UPLOAD, REPLACE -> send("PUT", to, "");
@@ -47,12 +53,16 @@ final class WebDavAdapter implements ProtocolAdapter {
         }
     }
 
-    private void send(String method, String path, String destination) throws Exception {
+    private HttpRequest.Builder request(String path) {
         String login = AllProtocolsCluster.USER + ":" + AllProtocolsCluster.SECRET;
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path))
+        return HttpRequest.newBuilder(URI.create(server + path))
                 .header(
                         "Authorization",
-                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
+                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private void send(String method, String path, String destination) throws Exception {
+        HttpRequest.Builder request = request(path)
                 .method(
                         method,
                         method.equals("PUT") ? BodyPublishers.ofString(Operation.CONTENT) : BodyPublishers.noBody());
