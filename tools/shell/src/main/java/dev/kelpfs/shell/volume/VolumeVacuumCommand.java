@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.client.MasterRpc;
@@ -9,10 +10,12 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.shell.topology.ClusterTopology;
+import dev.kelpfs.shell.topology.VolumeRow;
 import dev.kelpfs.wire.master.VacuumVolumeRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The {@code volume.vacuum} command. */
@@ -58,7 +61,8 @@ public final class VolumeVacuumCommand implements ShellCommand {
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
         String collection = run.flags().text("collection");
         MasterRpc masters = run.session().masters();
-        requireExisting(ClusterTopology.fetch(masters), ids, collection);
+        ClusterTopology topology = ClusterTopology.fetch(masters);
+        requireExisting(topology, ids, collection);
         VacuumVolumeRequest.Builder request = VacuumVolumeRequest.newBuilder()
                 .setGarbageThreshold((float) threshold)
                 .setCollection(collection);
@@ -67,6 +71,27 @@ public final class VolumeVacuumCommand implements ShellCommand {
             if (ids.isEmpty()) vacuum(masters, request.build());
             else vacuum(run, request, ids, progress);
         }
+        if (ids.isEmpty()) printSkipped(run, topology, collection);
+    }
+
+    /** Lists the volumes that masters leave out of a sweep, because they are read-only or under-replicated. */
+    private static void printSkipped(CommandRun run, ClusterTopology topology, String collection) {
+        topology.volumes()
+                .filter(volume -> collection.isEmpty() || volume.collection().equals(collection))
+                .collect(Collectors.groupingBy(VolumeRow::id, TreeMap::new, Collectors.toList()))
+                .forEach((id, replicas) -> {
+                    int expected = ReplicaPlacement.parse(replicas.getFirst().replicaPlacement())
+                            .replicaCount();
+                    if (replicas.size() < expected) {
+                        run.out()
+                                .println("skipped volume " + id + ", which has " + replicas.size() + " of " + expected
+                                        + " replicas; run volume.fix.replication first");
+                    } else if (replicas.stream().anyMatch(VolumeRow::readOnly)) {
+                        run.out()
+                                .println("skipped read-only volume " + id
+                                        + "; to vacuum it, run volume.vacuum -volumeId=" + id);
+                    }
+                });
     }
 
     private static void vacuum(CommandRun run, VacuumVolumeRequest.Builder request, List<Long> ids, Progress progress)
