@@ -35,6 +35,9 @@ public record MasterLookups(
         implements LocationSource {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Timeout of a preliminary attempt, so that a silent leader does not hold up the writes that need the lookup. */
+    private static final Duration FIRST_TIMEOUT = Duration.ofMillis(400);
     /**
      * Looks up the volume on each master in turn, and returns {@link LocationResult.Unknown} if none responds in time.
      */
@@ -43,13 +46,18 @@ public record MasterLookups(
         Set<ServerAddress> masters = new LinkedHashSet<>();
         current.get().ifPresent(masters::add);
         masters.addAll(others.get());
+        List<ServerAddress> order = new ArrayList<>(masters);
+        boolean hasFallback = order.size() > 1;
+        if (hasFallback) order.add(order.getFirst());
         long startNanos = ticker.nanos();
         String reason = "no master available";
-        for (ServerAddress master : masters) {
+        for (int i = 0; i < order.size(); i++) {
+            ServerAddress master = order.get(i);
+            Duration timeout = i == 0 && hasFallback ? FIRST_TIMEOUT : MASTER_TIMEOUT;
             Duration remaining = TIMEOUT.minus(ticker.since(startNanos));
             if (!remaining.isPositive()) break;
             try {
-                return lookup(master, volume, remaining.compareTo(MASTER_TIMEOUT) < 0 ? remaining : MASTER_TIMEOUT);
+                return lookup(master, volume, remaining.compareTo(timeout) < 0 ? remaining : timeout);
             } catch (StatusRuntimeException e) {
                 reason = "master " + master + ": " + GrpcStatusText.of(e.getStatus());
             } catch (IllegalArgumentException e) {
