@@ -108,7 +108,7 @@ public interface Disk {
 
     /**
      * Locks a file until the lock is closed or the process exits. Creates the file if necessary and writes
-     * {@code owner} to it, so that other processes can report who holds the lock. No other code in this process may
+     * {@code owner} to it if there is space, so that other processes can report who holds the lock. No other code in this process may
      * open the file while it is locked, because closing any descriptor for the file releases the lock.
      *
      * @throws LockHeldException if the lock is already held, by this or another process; the exception includes the

@@ -40,6 +40,7 @@ import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.topology.LocationChange;
 import dev.kelpfs.master.topology.NodeLiveness;
 import dev.kelpfs.master.topology.NodeLocation;
+import dev.kelpfs.master.topology.Suspicions;
 import dev.kelpfs.master.topology.VolumeFilter;
 import dev.kelpfs.master.topology.VolumeLocator;
 import dev.kelpfs.master.vacuum.AutoVacuum;
@@ -365,7 +366,9 @@ final class ClusterController implements AutoCloseable {
     }
 
     private GrowthReadiness.Facts growthFacts() {
-        int missing = (int) registeredUp.stream().filter(this::isAwaited).count();
+        int missing = (int) registeredUp.stream()
+                .filter(id -> isAwaited(id) && !new Suspicions(topology).contains(id))
+                .count();
         return new GrowthReadiness.Facts(leadership.leaderAge(), missing, isAdopting(), ticker.since(lastJoinNanos));
     }
 

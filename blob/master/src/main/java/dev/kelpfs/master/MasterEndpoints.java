@@ -28,6 +28,7 @@ import dev.kelpfs.master.rpc.FollowerService;
 import dev.kelpfs.master.rpc.GrpcResponses;
 import dev.kelpfs.master.rpc.HealthResponse;
 import dev.kelpfs.master.rpc.MembershipService;
+import dev.kelpfs.master.topology.FaultyDiskReport;
 import dev.kelpfs.master.topology.TopologySettings;
 import dev.kelpfs.master.topology.VolumeLocator;
 import dev.kelpfs.master.volumeserver.VolumeServerCalls;
@@ -118,6 +119,7 @@ final class MasterEndpoints {
                         () -> readFromTerm(controller -> controller.topology.layoutUse()));
         shared.metrics().watchLocks(() -> readFromTerm(controller -> List.copyOf(controller.locks.clients())));
         shared.metrics().watchDefects(() -> readFromTerm(controller -> controller.topology.defects()));
+        shared.metrics().watchDisks(() -> readFromTerm(controller -> FaultyDiskReport.of(controller.topology)));
     }
 
     private static TopologySettings topologySettings(MasterConfig config) {

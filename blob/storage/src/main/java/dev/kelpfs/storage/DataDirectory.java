@@ -1,9 +1,11 @@
 package dev.kelpfs.storage;
 
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
+import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.DiskSpace;
 import dev.kelpfs.storage.ec.EcDirectory;
@@ -33,6 +35,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +68,9 @@ final class DataDirectory {
      * value.
      */
     private volatile long fullBelowBytes;
+
+    /** The verdict of the {@link DiskProbe}. */
+    private volatile Optional<DiskFault> probed = Optional.empty();
 
     private volatile Runnable onSpaceChange = () -> {};
 
@@ -126,21 +132,24 @@ final class DataDirectory {
     }
 
     private static String uuid(Disk disk, Path directory, RandomGenerator random) throws IOException {
+        // Set version 4 and variant 2, which denote a random UUID.
+        long high = (random.nextLong() & ~0xf000L) | 0x4000L;
+        long low = (random.nextLong() & ~(3L << 62)) | 2L << 62;
+        String fresh = new UUID(high, low).toString();
         Path path = directory.resolve(UUID_FILE);
         try (DiskFile file = disk.open(path, Open.CREATE)) {
             ByteBuffer text = ByteBuffer.allocate((int) Math.min(file.size(), MAX_UUID_BYTES));
             if (text.hasRemaining()) file.read(text, 0);
             String known = StandardCharsets.UTF_8.decode(text.flip()).toString().strip();
             if (!known.isEmpty()) return known;
-            // Set version 4 and variant 2, which denote a random UUID.
-            long high = (random.nextLong() & ~0xf000L) | 0x4000L;
-            long low = (random.nextLong() & ~(3L << 62)) | 2L << 62;
-            String fresh = new UUID(high, low).toString();
             file.write(ByteBuffer.wrap(fresh.getBytes(StandardCharsets.UTF_8)), 0);
             file.sync();
             disk.syncDirectory(directory);
-            return fresh;
+        } catch (DiskFullException e) {
+            LOG.warn("no space to write {}; using a temporary id until the next start", path);
+            disk.delete(path);
         }
+        return fresh;
     }
 
     /**
@@ -219,8 +228,38 @@ final class DataDirectory {
 
     private void mounted(Volume volume) {
         if (low) volume.setDiskLow(true, lowReason());
-        volumes.put(volume.id(), volume);
+        synchronized (volumes) {
+            volume.setDiskFault(probed);
+            volumes.put(volume.id(), volume);
+        }
         rejected.remove(volume.files().name());
+    }
+
+    /** Creates the probe whose verdicts apply to this directory. */
+    DiskProbe newProbe() {
+        return new DiskProbe(
+                disk,
+                diskId,
+                Stream.of(options.path(), indexDirectory).distinct().toList(),
+                fault -> {
+                    synchronized (volumes) {
+                        probed = fault;
+                        volumes.values().forEach(volume -> volume.setDiskFault(fault));
+                    }
+                    onSpaceChange.run();
+                });
+    }
+
+    /** Returns why the disk does not take writes as it should, or empty if it does. */
+    Optional<DiskFault> fault() {
+        return probed.or(() -> low
+                ? Optional.of(new DiskFault(DiskFault.Kind.FULL, "the disk of " + options.path() + " is out of space"))
+                : Optional.empty());
+    }
+
+    /** Returns the fault that has taken the disk out of service, if any. */
+    Optional<DiskFault> failure() {
+        return probed.filter(fault -> fault.kind() == DiskFault.Kind.FAILED);
     }
 
     /** Returns the view of this directory used by the EC shard store. */
@@ -380,7 +419,7 @@ final class DataDirectory {
     /** Returns the current volume limit of this directory, based on the configured maximum or the free space. */
     int effectiveMaxVolumes(long sizeLimitBytes, boolean preallocating) {
         int mounted = volumes.size();
-        if (low) return mounted;
+        if (low || failure().isPresent()) return mounted;
         if (options.maxVolumes() > 0) return options.maxVolumes();
         long reserved = 0;
         if (!preallocating) {
@@ -405,7 +444,7 @@ final class DataDirectory {
      *     the maximum is derived from free space
      */
     DirectoryReport report(long sizeLimitBytes, boolean preallocating, int unreported, int shardSlots) {
-        int measured = low || options.maxVolumes() == 0 ? shardSlots : 0;
+        int measured = low || failure().isPresent() || options.maxVolumes() == 0 ? shardSlots : 0;
         return new DirectoryReport(
                 diskId,
                 options.path(),
@@ -416,6 +455,7 @@ final class DataDirectory {
                 Math.max(0, effectiveMaxVolumes(sizeLimitBytes, preallocating) + measured - unreported),
                 space,
                 low,
+                fault(),
                 List.copyOf(rejected.values()));
     }
 

@@ -1,9 +1,11 @@
 package dev.kelpfs.storage;
 
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.disk.DiskSpace;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The status of one data directory.
@@ -13,6 +15,7 @@ import java.util.List;
  * @param effectiveMaxVolumes the current volume limit; equals the number of mounted volumes while disk space is low
  * @param space the disk space at the last check
  * @param low whether free space is below the minimum
+ * @param fault why the disk does not take writes as it should, or empty if it does
  * @param rejected volumes that could not be mounted, each with the reason
  */
 public record DirectoryReport(
@@ -25,4 +28,5 @@ public record DirectoryReport(
         int effectiveMaxVolumes,
         DiskSpace space,
         boolean low,
+        Optional<DiskFault> fault,
         List<String> rejected) {}

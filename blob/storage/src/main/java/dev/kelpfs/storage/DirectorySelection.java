@@ -1,5 +1,6 @@
 package dev.kelpfs.storage;
 
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.storage.files.VolumeName;
 import java.io.IOException;
@@ -41,8 +42,10 @@ sealed interface DirectorySelection {
                                     reason -> reasons.add(directory.options().path() + reason));
                             return rejection.isEmpty();
                         })
-                        .min(Comparator.comparingInt(
-                                directory -> directory.volumes().size()))
+                        .min(Comparator.comparing((DataDirectory directory) ->
+                                        directory.fault().isPresent())
+                                .thenComparingInt(
+                                        directory -> directory.volumes().size()))
                         .<DirectorySelection>map(Selected::new)
                         .orElseGet(() -> new None(String.join("; ", reasons)));
     }
@@ -59,6 +62,9 @@ sealed interface DirectorySelection {
             return Optional.of(
                     " has disk type " + options.diskType().readable() + ", but " + type.readable() + " was requested");
         }
+        Optional<DiskFault> failure = directory.failure();
+        if (failure.isPresent())
+            return Optional.of(" is out of service: " + failure.get().description());
         if (directory.isLow()) return Optional.of(" fell below its minimum free space of " + options.minFreeSpace());
         int mounted = directory.volumes().size();
         if (mounted - removedVolumes < directory.effectiveMaxVolumes(sizeLimitBytes, preallocating))

@@ -146,6 +146,10 @@ public final class Store implements AutoCloseable {
         return Optional.ofNullable(serving.get(id));
     }
 
+    List<DataDirectory> directories() {
+        return directories;
+    }
+
     /** Returns the store for erasure-coded shards on the same disks. */
     public EcStore shards() {
         return shards;
@@ -382,9 +386,9 @@ public final class Store implements AutoCloseable {
     }
 
     /**
-     * Sets the free space listener.
+     * Sets the listener for disk faults.
      *
-     * @param action called on any thread when a disk runs low on space and when it recovers
+     * @param action called on any thread when a disk runs low on space, stalls or fails, and when it recovers
      */
     public void onSpaceChange(Runnable action) {
         for (DataDirectory directory : directories) directory.onSpaceChange(action);

@@ -13,6 +13,7 @@ import dev.kelpfs.serving.AccessControl;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.storage.DataDirectoryOptions;
+import dev.kelpfs.storage.DiskWatchdog;
 import dev.kelpfs.storage.MinFreeSpace;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.StoreEnvironment;
@@ -128,6 +129,7 @@ final class VolumeServerParts {
                 new RecordHealing(store, corruptRecords, locations, master::self, server.channels(), scrubs).start());
         master.onAccepted(ecVolumes::reconnected);
         store.onSpaceChange(master::volumesChanged);
+        server.addComponent(DiskWatchdog.start(store, environment.ticker()));
     }
 
     /** Creates the remaining components, binds the ports and starts the heartbeat. */

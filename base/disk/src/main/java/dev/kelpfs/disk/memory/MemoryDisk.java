@@ -229,7 +229,8 @@ public final class MemoryDisk implements Disk {
         if (holder != null) throw new LockHeldException(path, holder);
         try (DiskFile file = open(path, Open.CREATE)) {
             file.truncate(0);
-            file.write(ByteBuffer.wrap((owner + "\n").getBytes(StandardCharsets.UTF_8)), 0);
+            byte[] text = (owner + "\n").getBytes(StandardCharsets.UTF_8);
+            if (text.length <= space.freeBytes()) file.write(ByteBuffer.wrap(text), 0);
         }
         locks.put(name, owner);
         return new MemoryLock(name);

@@ -1,6 +1,7 @@
 package dev.kelpfs.disk.real;
 
 import dev.kelpfs.disk.Disk.Open;
+import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.LockHeldException;
 import java.io.IOException;
@@ -44,9 +45,7 @@ final class RealLock implements DiskLock {
         try {
             file = ChannelFile.open(path, Open.CREATE);
             if (!file.tryLock()) throw new LockHeldException(path, holderOf(file));
-            byte[] text = (owner + "\n").getBytes(StandardCharsets.UTF_8);
-            file.truncate(0);
-            file.write(ByteBuffer.wrap(text, 0, Math.min(text.length, MAX_OWNER_BYTES)), 0);
+            writeOwner(file, owner);
             return new RealLock(key, file);
         } catch (IOException | RuntimeException e) {
             try {
@@ -55,6 +54,16 @@ final class RealLock implements DiskLock {
                 HELD_LOCKS.remove(key);
             }
             throw e;
+        }
+    }
+
+    private static void writeOwner(ChannelFile file, String owner) throws IOException {
+        byte[] text = (owner + "\n").getBytes(StandardCharsets.UTF_8);
+        try {
+            file.truncate(0);
+            file.write(ByteBuffer.wrap(text, 0, Math.min(text.length, MAX_OWNER_BYTES)), 0);
+        } catch (DiskFullException e) {
+            // The lock holds without the description, and a server on a full disk must still start.
         }
     }
 

@@ -10,6 +10,7 @@ import dev.kelpfs.master.ids.FileKeys;
 import dev.kelpfs.master.placement.PlacementResult;
 import dev.kelpfs.master.placement.PlacementRule;
 import dev.kelpfs.master.topology.LiveTopology;
+import dev.kelpfs.master.topology.Suspicions;
 import dev.kelpfs.master.topology.WritableVolume;
 import java.time.Duration;
 import java.util.Optional;
@@ -25,6 +26,9 @@ public final class Assigner {
     private static final int MAX_WAITING = 1000;
     /** Fallback poll interval for waiting requests, in case a change notification is missed. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
+
+    /** How long a request waits for a new volume on other servers before it accepts a suspect one. */
+    private static final Duration MAX_SUSPECT_WAIT = Duration.ofSeconds(1);
 
     private final LiveTopology topology;
     private final FileKeys keys;
@@ -73,8 +77,12 @@ public final class Assigner {
 
     /** Assigns from existing volumes and keys without blocking, or returns empty if the request would have to wait. */
     public Optional<AssignOutcome.Assigned> assignNow(AssignOptions options) {
-        Optional<WritableVolume> picked = topology.writable(options.key()).pick(options.constraints(), random::below);
-        if (picked.isEmpty()) return Optional.empty();
+        return assignNow(options, false);
+    }
+
+    private Optional<AssignOutcome.Assigned> assignNow(AssignOptions options, boolean acceptsSuspect) {
+        Optional<WritableVolume> picked = pick(options);
+        if (picked.isEmpty() || (picked.get().isSuspect() && !acceptsSuspect)) return Optional.empty();
         OptionalLong first = keys.take(options.count());
         // Checked last, because a request that waited for volumes or keys may have outlived the leader lease.
         if (first.isEmpty() || !mayAssign.getAsBoolean()) return Optional.empty();
@@ -115,9 +123,10 @@ public final class Assigner {
     private AssignOutcome assignWithWait(AssignOptions options, BooleanSupplier abandoned) throws InterruptedException {
         long arrived = ticker.nanos();
         Growth growth = null;
+        awaitUnsuspectedVolume(options, arrived);
         while (true) {
             long version = topology.changeSignal().version();
-            Optional<AssignOutcome.Assigned> now = assignNow(options);
+            Optional<AssignOutcome.Assigned> now = assignNow(options, true);
             if (now.isPresent()) return now.get();
             if (!mayAssign.getAsBoolean()) return new AssignOutcome.NotLeading();
             // Stop waiting on a growth operation with different placement constraints, since its volumes may not suit
@@ -139,15 +148,36 @@ public final class Assigner {
         }
     }
 
+    /** If all suitable volumes are suspect and other servers can host one, creates it and waits briefly for it. */
+    private void awaitUnsuspectedVolume(AssignOptions options, long arrived) throws InterruptedException {
+        if (!hasOnlySuspectVolumes(options)
+                || !new Suspicions(topology).sparesAnyServer(options.key().diskType())
+                || !(choose(options) instanceof PlacementResult.Chosen)) return;
+        Optional<Growth> growth = grower.growOneMore(options.growth());
+        while (growth.isPresent()) {
+            long version = topology.changeSignal().version();
+            Duration left = MAX_SUSPECT_WAIT.minus(ticker.since(arrived));
+            boolean isComing = !growth.get().isDone() || topology.isWaitingForRegistry(options.key());
+            if (!isComing || !left.isPositive() || !hasOnlySuspectVolumes(options)) return;
+            topology.changeSignal().await(version, left.toNanos());
+        }
+    }
+
+    private boolean hasOnlySuspectVolumes(AssignOptions options) {
+        return pick(options).filter(WritableVolume::isSuspect).isPresent();
+    }
+
+    private Optional<WritableVolume> pick(AssignOptions options) {
+        return topology.writable(options.key()).pick(options.constraints(), random::below);
+    }
+
     private static boolean isIrrelevant(Growth growth, AssignOptions options) {
         return (growth.isDone() || growth.isWaitingForServers())
                 && !growth.request().constraints().equals(options.constraints());
     }
 
     private boolean lacksWritableVolume(AssignOptions options) {
-        return topology.writable(options.key())
-                .pick(options.constraints(), random::below)
-                .isEmpty();
+        return pick(options).isEmpty();
     }
 
     /**

@@ -203,6 +203,13 @@ public final class VolumeGrower {
         grow(request);
     }
 
+    /** Adds one volume to a layout whose volumes are all suspect, unless growth is disabled or has just failed. */
+    public Optional<Growth> growOneMore(GrowthRequest request) {
+        if (settings.disabled() || failedRecently(request.key())) return Optional.empty();
+        return Optional.of(growProactively(
+                new GrowthRequest(request.key(), request.constraints(), 1, request.preallocateBytes(), 0, false)));
+    }
+
     /**
      * Grows a layout that started with a single volume to its configured volume count, if there are slots to spare.
      * Call this after assigning from a volume that is in use.

@@ -1,6 +1,7 @@
 package dev.kelpfs.master.metrics;
 
 import dev.kelpfs.core.KelpVersion;
+import dev.kelpfs.master.topology.FaultyDiskReport;
 import dev.kelpfs.master.topology.LayoutUse;
 import dev.kelpfs.master.topology.VolumeView;
 import dev.kelpfs.serving.PlainCounter;
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /** The master's Prometheus metrics. Thread-safe. */
 public final class MasterMetrics {
@@ -93,6 +95,22 @@ public final class MasterMetrics {
                     perLayout("under_replicated_volumes", "under-replicated volumes", now, LayoutUse::underReplicated));
         };
         registry.register(layoutCollector);
+    }
+
+    /** Registers a gauge for disk faults, which a volume server with a frozen disk may be unable to export itself. */
+    public void watchDisks(Supplier<List<FaultyDiskReport>> disks) {
+        GaugeWithCallback.builder()
+                .name(PREFIX + "disk_faults")
+                .help("disks that are stalled, failed or full, by volume server")
+                .labelNames("server", "type")
+                .callback(gauge -> disks.get().stream()
+                        .collect(Collectors.groupingBy(
+                                disk -> List.of(
+                                        disk.server().url(), disk.fault().kind().label()),
+                                Collectors.counting()))
+                        .forEach((labels, count) ->
+                                gauge.call(count.doubleValue(), labels.getFirst(), labels.getLast())))
+                .register(registry);
     }
 
     /** Registers a gauge with one series per client that holds a lock. */

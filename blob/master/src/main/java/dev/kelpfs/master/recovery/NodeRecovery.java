@@ -4,6 +4,7 @@ import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.topology.NodeLiveness;
+import dev.kelpfs.master.topology.Suspicions;
 import dev.kelpfs.rpc.ConnectFailures;
 import dev.kelpfs.wire.kelp.RegisteredNode;
 import io.grpc.Status;
@@ -165,6 +166,7 @@ public final class NodeRecovery implements AutoCloseable {
                         : "opened no heartbeat stream within " + MAX_WAIT.toSeconds() + " s";
             }
             if (ConnectFailures.isUnconnected(e.getStatus())) return "connection refused";
+            new Suspicions(topology).set(node.getId(), true);
             Duration limit = node.getKelp() ? responseTimeout : MAX_WAIT;
             return since.compareTo(limit) < 0
                     ? ""
@@ -174,7 +176,7 @@ public final class NodeRecovery implements AutoCloseable {
         }
     }
 
-    private static boolean isResponse(Status status) {
+    static boolean isResponse(Status status) {
         return switch (status.getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED -> false;
             default -> true;

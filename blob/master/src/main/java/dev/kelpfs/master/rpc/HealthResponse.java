@@ -5,6 +5,7 @@ import dev.kelpfs.consensus.state.MemberProgress;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.master.topology.DegradedNode;
+import dev.kelpfs.master.topology.FaultyDiskReport;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.wire.kelp.AutomaticRepair;
 import dev.kelpfs.wire.kelp.ClusterHealth;
@@ -71,6 +72,10 @@ public final class HealthResponse {
                         .setSinceEpochSeconds(server.since().getEpochSecond())
                         .setVolumes(server.volumes())));
         topology.degradedNodes().stream().limit(MAX_SERVERS).forEach(node -> health.addHeldBack(heldBack(node)));
+        FaultyDiskReport.of(topology).stream()
+                .limit(MAX_SERVERS)
+                .forEach(disk ->
+                        health.addDiskFaults("volume server " + disk.server().url() + ": " + disk.fault()));
         health.addAllConflicts(topology.conflicts(MAX_CONFLICTS));
         leadership.incomplete().stream()
                 .limit(MAX_SERVERS)

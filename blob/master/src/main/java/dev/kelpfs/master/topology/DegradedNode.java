@@ -21,7 +21,8 @@ public record DegradedNode(NodeLocation location, String problem) {
         return switch (node.liveness) {
             case PRESUMED -> "presumed up: last seen by the previous leader";
             case REACHABLE -> "reachable, but no heartbeat stream yet";
-            case CONFIRMED -> node.silent ? "silent" : node.inMaintenance ? "in maintenance" : node.unassignableReason;
+            case CONFIRMED, SUSPECT ->
+                node.silent ? "silent" : node.inMaintenance ? "in maintenance" : node.unassignableReason;
         };
     }
 }

@@ -115,7 +115,7 @@ final class HeartbeatProcessor {
         if (isFirst) node.stream.startedNanos = nowNanos;
         else if (!node.stream.isEstablished && nowNanos - node.stream.startedNanos >= ESTABLISHED_NANOS)
             markEstablished(node, effects);
-        node.disks.update(heartbeat);
+        if (node.disks.update(heartbeat)) Suspicions.reprioritize(topology, node, effects);
         if (heartbeat.getLocationUuidsCount() > 0 && !node.directoryIds.equals(heartbeat.getLocationUuidsList())) {
             node.directoryIds = List.copyOf(heartbeat.getLocationUuidsList());
             effects.registryDiffers(node.id);

@@ -94,7 +94,8 @@ final class InitialTopology {
     }
 
     /** Records that the server responded to a ping but has not opened a stream yet. */
-    static void markReachable(Topology topology, Node node) {
+    static void markReachable(Topology topology, Node node, TopologyEffects effects) {
+        Suspicions.set(topology, node, false, effects);
         if (node.liveness == NodeLiveness.PRESUMED) setLiveness(topology, node, NodeLiveness.REACHABLE);
     }
 

@@ -156,8 +156,8 @@ public final class LiveTopology {
 
     /** Records that a server that was presumed up has responded to a ping. */
     public void markReachable(String nodeId) {
-        update(_ -> {
-            topology.node(nodeId).ifPresent(node -> InitialTopology.markReachable(topology, node));
+        update(effects -> {
+            topology.node(nodeId).ifPresent(node -> InitialTopology.markReachable(topology, node, effects));
             return topology;
         });
     }
@@ -544,7 +544,7 @@ public final class LiveTopology {
                 .anyMatch(layout -> layout.key.replication().replicaCount() > 1));
     }
 
-    private <T> T query(Function<Topology, T> query) {
+    <T> T query(Function<Topology, T> query) {
         lock.lock();
         try {
             return query.apply(topology);
@@ -553,7 +553,7 @@ public final class LiveTopology {
         }
     }
 
-    private <T> T update(Function<TopologyEffects, T> rule) {
+    <T> T update(Function<TopologyEffects, T> rule) {
         TopologyEffects effects = new TopologyEffects();
         T result;
         lock.lock();

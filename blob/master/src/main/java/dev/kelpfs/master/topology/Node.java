@@ -45,6 +45,8 @@ final class Node {
     boolean isKelp;
     /** True if heartbeats have timed out. The server's volumes are not writable until the next heartbeat. */
     boolean silent;
+    /** True while the server is late in responding to a ping; see {@link Suspicions}. */
+    boolean suspected;
     /** True if an operator put the server into maintenance mode, in which it gets no new volumes. */
     boolean inMaintenance;
     /** Why files must not be assigned to the server's volumes; empty if there is no restriction. */
@@ -123,6 +125,11 @@ final class Node {
     /** Returns whether files may be assigned to the server's volumes. */
     boolean isAssignable() {
         return !silent && unassignableReason.isEmpty();
+    }
+
+    /** Returns whether creating a volume with this disk type on the server is likely to stall. */
+    boolean isSlow(DiskType type) {
+        return suspected || disks.areAllStalled(type);
     }
 
     RegisteredNode registration() {

@@ -1,12 +1,15 @@
 package dev.kelpfs.master.topology;
 
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.wire.master.DiskTag;
 import dev.kelpfs.wire.master.Heartbeat;
 import dev.kelpfs.wire.master.OfDiskType;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,8 +21,15 @@ final class NodeDisks {
     private final SortedMap<DiskType, Long> freeBytes = new TreeMap<>();
     private List<DiskTag> tags = List.of();
 
-    /** Updates the values present in a heartbeat and keeps the rest. A maximum of 0 means unspecified. */
-    void update(Heartbeat heartbeat) {
+    /** The current faults by disk id. */
+    private Map<Integer, DiskFault> faults = Map.of();
+
+    /**
+     * Updates the values present in a heartbeat and keeps the rest. A maximum of 0 means unspecified.
+     *
+     * @return whether the disks' faults have changed
+     */
+    boolean update(Heartbeat heartbeat) {
         for (OfDiskType maximum : heartbeat.getMaxVolumeCountsList()) {
             if (maximum.getNumber() != 0) maxVolumes.put(new DiskType(maximum.getDiskType()), maximum.getNumber());
         }
@@ -27,7 +37,38 @@ final class NodeDisks {
             totalBytes.put(new DiskType(total.getDiskType()), total.getNumber());
         for (OfDiskType free : heartbeat.getDiskFreeBytesList())
             freeBytes.put(new DiskType(free.getDiskType()), free.getNumber());
-        if (heartbeat.getDiskTagsCount() > 0) tags = List.copyOf(heartbeat.getDiskTagsList());
+        return heartbeat.getDiskTagsCount() > 0 && updateTags(heartbeat.getDiskTagsList());
+    }
+
+    private boolean updateTags(List<DiskTag> reported) {
+        Map<Integer, DiskFault> before = faults;
+        faults = new TreeMap<>();
+        tags = new ArrayList<>();
+        for (DiskTag disk : reported) {
+            DiskTag.Builder ordinary = disk.toBuilder().clearTags();
+            for (String tag : disk.getTagsList()) {
+                DiskFault.ofTag(tag)
+                        .ifPresentOrElse(fault -> faults.put(disk.getDiskId(), fault), () -> ordinary.addTags(tag));
+            }
+            tags.add(ordinary.build());
+        }
+        return !faults.equals(before);
+    }
+
+    Collection<DiskFault> faults() {
+        return faults.values();
+    }
+
+    boolean isStalled(int diskId) {
+        DiskFault fault = faults.get(diskId);
+        return fault != null && fault.kind() == DiskFault.Kind.STALLED;
+    }
+
+    /** Returns whether the server has disks of this type, and all of them have stalled. */
+    boolean areAllStalled(DiskType type) {
+        if (faults.isEmpty()) return false;
+        List<DiskTag> ofType = tags(type);
+        return !ofType.isEmpty() && ofType.stream().allMatch(disk -> isStalled(disk.getDiskId()));
     }
 
     /** Returns the disk types for which the server reported a maximum volume count. */

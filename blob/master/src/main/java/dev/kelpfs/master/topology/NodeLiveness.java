@@ -7,5 +7,7 @@ public enum NodeLiveness {
     /** The registry lists the server as up, and it responded to a ping. */
     REACHABLE,
     /** The registry lists the server as up. */
-    PRESUMED
+    PRESUMED,
+    /** The server is late in responding, or the disk has stalled. Applies only to volumes; see {@link Suspicions}. */
+    SUSPECT
 }

@@ -198,6 +198,7 @@ final class Topology {
     /** Records the arrival of a heartbeat. */
     void heartbeatReceived(Node node, long nowNanos, TopologyEffects effects) {
         node.lastHeartbeatNanos = nowNanos;
+        Suspicions.set(this, node, false, effects);
         if (!node.silent) return;
         node.silent = false;
         effects.signalChange();
@@ -353,6 +354,8 @@ final class Topology {
      */
     List<CandidateNode> candidates(DiskType type, long nowNanos) {
         List<CandidateNode> candidates = new ArrayList<>();
+        // If every server is slow, none is worth avoiding.
+        boolean avoidsSlow = Suspicions.sparesAnyServer(this, type);
         for (Node node : nodes.values()) {
             if (node.disks.maxVolumes(type) == 0) continue;
             candidates.add(new CandidateNode(
@@ -361,13 +364,15 @@ final class Topology {
                     node.location.rack(),
                     node.host,
                     node.freeSlots(type) - node.reserved(type),
-                    unavailability(node, nowNanos)));
+                    unavailability(node, avoidsSlow && node.isSlow(type), nowNanos)));
         }
         return candidates;
     }
 
-    private static UnavailabilityReason unavailability(Node node, long nowNanos) {
+    private static UnavailabilityReason unavailability(Node node, boolean isAvoided, long nowNanos) {
         if (node.silent) return new UnavailabilityReason.Silent(Duration.ofNanos(nowNanos - node.lastHeartbeatNanos));
+        if (isAvoided && !node.inMaintenance)
+            return new UnavailabilityReason.Unresponsive(node.id + " is responding slowly");
         return node.inMaintenance ? new UnavailabilityReason.Maintenance() : new UnavailabilityReason.None();
     }
 

@@ -61,6 +61,7 @@ final class TopologyVolume {
     NodeLiveness liveness() {
         NodeLiveness lowest = NodeLiveness.CONFIRMED;
         for (Replica replica : replicas) {
+            if (replica.node.suspected || replica.node.disks.isStalled(replica.diskId())) return NodeLiveness.SUSPECT;
             if (replica.node.liveness.compareTo(lowest) > 0) lowest = replica.node.liveness;
         }
         return lowest;

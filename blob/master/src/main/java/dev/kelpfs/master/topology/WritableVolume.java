@@ -57,6 +57,11 @@ public final class WritableVolume {
         return liveness;
     }
 
+    /** Returns whether a write to this volume is likely to stall, so that it should be assigned only as a last resort. */
+    public boolean isSuspect() {
+        return liveness == NodeLiveness.SUSPECT.ordinal();
+    }
+
     /** Marks this entry so that readers skip it. */
     void withdraw() {
         withdrawn = true;

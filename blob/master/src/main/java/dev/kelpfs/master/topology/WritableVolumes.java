@@ -62,12 +62,12 @@ public final class WritableVolumes {
         groups.forEach(group -> group.forEach(action));
     }
 
-    /** Returns whether any uncrowded volume satisfies the constraints. */
+    /** Returns whether any volume that is neither crowded nor suspect satisfies the constraints. */
     public boolean hasSpace(PlacementConstraints constraints) {
         int before;
         do {
             before = withdrawals;
-            for (VolumeGroup group : groups) {
+            for (VolumeGroup group : groups.subList(0, NodeLiveness.SUSPECT.ordinal())) {
                 if (group.hasSpace(constraints)) return true;
             }
         } while (before != withdrawals && size() <= MAX_SIZE_FOR_RETRY);

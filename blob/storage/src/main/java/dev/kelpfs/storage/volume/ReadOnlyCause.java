@@ -16,6 +16,8 @@ public enum ReadOnlyCause {
     VANISHED(false),
     /** The device reported several consecutive errors. */
     DEVICE_ERRORS(false),
+    /** Writes to the whole disk fail, for example because its file system has become read-only. */
+    DISK_FAILED(false),
     /**
      * A change was interrupted between writing the files and updating the index, for example by an out-of-memory error.
      */

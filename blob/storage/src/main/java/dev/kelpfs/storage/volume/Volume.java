@@ -2,6 +2,7 @@ package dev.kelpfs.storage.volume;
 
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.Cookie;
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
@@ -225,6 +226,7 @@ public final class Volume {
      * @throws IOException on a disk error, in which case nothing is stored
      */
     public AppendResult tryAppend(NeedleDraft draft) throws IOException {
+        if (health.isDiskStalled()) return AppendResult.Busy.INSTANCE;
         if (alwaysSyncs() || queue.isBusy() || !writeLock.tryLock()) return AppendResult.Busy.INSTANCE;
         try {
             return appendLocked(() -> writer.append(draft, false));
@@ -290,6 +292,7 @@ public final class Volume {
      * @throws IOException on a disk error, in which case nothing is deleted
      */
     public DeleteResult tryDelete(NeedleKey key, Optional<Cookie> cookie) throws IOException {
+        if (health.isDiskStalled()) return DeleteResult.Busy.INSTANCE;
         if (alwaysSyncs() || queue.isBusy() || !writeLock.tryLock()) return DeleteResult.Busy.INSTANCE;
         try {
             return deleteLocked(() -> writer.delete(key, cookie, false));
@@ -396,6 +399,11 @@ public final class Volume {
     /** Sets whether the free space on the volume's disk is below the configured minimum. */
     public void setDiskLow(boolean low, String reason) {
         health.setDiskLow(low, reason);
+    }
+
+    /** Applies a fault of the whole disk: a failure makes the volume read-only, and a stall disables inline writes. */
+    public void setDiskFault(Optional<DiskFault> fault) {
+        health.setDiskFault(fault);
     }
 
     /**

@@ -1,9 +1,11 @@
 package dev.kelpfs.storage.volume;
 
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.DeviceErrorException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -19,6 +21,8 @@ final class VolumeHealth implements DeviceWatch {
     private final AtomicInteger deviceErrors = new AtomicInteger();
     /** Written only while synchronized on {@code this}. */
     private volatile ReadOnlyState state;
+
+    private volatile boolean isDiskStalled;
 
     VolumeHealth(VolumeId id, Path dat, ReadOnlyState state) {
         this.id = id;
@@ -39,6 +43,20 @@ final class VolumeHealth implements DeviceWatch {
     void setDiskLow(boolean low, String reason) {
         if (low == state.has(ReadOnlyCause.DISK_LOW)) return;
         change(now -> low ? now.with(ReadOnlyCause.DISK_LOW, reason) : now.without(ReadOnlyCause.DISK_LOW));
+    }
+
+    void setDiskFault(Optional<DiskFault> fault) {
+        isDiskStalled =
+                fault.filter(known -> known.kind() == DiskFault.Kind.STALLED).isPresent();
+        Optional<DiskFault> failure = fault.filter(known -> known.kind() == DiskFault.Kind.FAILED);
+        if (failure.isPresent())
+            change(now -> now.with(ReadOnlyCause.DISK_FAILED, failure.get().description()));
+        else if (state.has(ReadOnlyCause.DISK_FAILED)) change(now -> now.without(ReadOnlyCause.DISK_FAILED));
+    }
+
+    /** Returns whether even a write to the page cache is likely to block. */
+    boolean isDiskStalled() {
+        return isDiskStalled;
     }
 
     void setBeingReplaced(boolean replaced) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.heartbeat;
 
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.storage.DirectoryReport;
 import dev.kelpfs.storage.StoreReport;
 import dev.kelpfs.storage.VolumeReport;
@@ -61,6 +62,8 @@ public final class HeartbeatMessages {
                 .addDiskTags(DiskTag.newBuilder()
                         .setDiskId(directory.diskId())
                         .addAllTags(directory.tags())
+                        .addAllTags(
+                                directory.fault().map(DiskFault::toTag).stream().toList())
                         .setType(directory.diskType().tag())
                         .setMaxVolumeCount(directory.effectiveMaxVolumes()));
     }

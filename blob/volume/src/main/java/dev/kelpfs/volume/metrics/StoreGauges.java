@@ -47,6 +47,19 @@ public final class StoreGauges {
                 "collection",
                 "type");
         metrics.gauge(
+                "disk_fault",
+                "1 for each data directory whose disk is stalled, failed or full",
+                out -> store.report()
+                        .directories()
+                        .forEach(directory -> directory
+                                .fault()
+                                .ifPresent(fault -> out.call(
+                                        1,
+                                        directory.path().toString(),
+                                        fault.kind().label()))),
+                "name",
+                "type");
+        metrics.gauge(
                 "resource",
                 "disk space",
                 out -> store.report().directories().forEach(directory -> {

@@ -25,7 +25,10 @@ final class StatusPage {
                 .heading("Disks")
                 .table("Directory", "Type", "Volumes", "Max volumes", "Free bytes", "Notes");
         for (DirectoryReport directory : store.directories()) {
-            String notes = (directory.low() ? "low on space; " : "") + String.join("; ", directory.rejected());
+            String notes = (directory.low()
+                            ? "low on space; "
+                            : directory.fault().map(fault -> fault + "; ").orElse(""))
+                    + String.join("; ", directory.rejected());
             page.row(
                     directory.path(),
                     directory.diskType().readable(),

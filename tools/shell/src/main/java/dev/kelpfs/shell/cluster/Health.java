@@ -127,6 +127,7 @@ public record Health(
                 + server.server()));
         int unlisted = known.getDownInAll() - down.size();
         if (unlisted > 0) problems.add(unlisted + " more volume servers are down");
+        problems.addAll(known.getDiskFaultsList());
         known.getHeldBackList().forEach(server -> problems.add(describeHeldBack(server)));
         known.getConflictsList()
                 .forEach(conflict -> problems.add(conflict
