@@ -192,7 +192,9 @@ final class CombinedSettings {
 
     private Path masterDirectory() throws StartException {
         String configured = MasterKeys.directory(configuration).orElse(flags.text("master.dir"));
-        return configured.isEmpty() ? dataDirectories.getFirst() : directories.prepare("master.dir", configured);
+        return SpaceReserve.adjust(
+                context.disk().get(),
+                configured.isEmpty() ? dataDirectories.getFirst() : directories.prepare("master.dir", configured));
     }
 
     private List<ServerAddress> masters() throws StartException {

@@ -61,6 +61,7 @@ final class DirectoryFlags {
         }
         Path directory = text.isEmpty() ? context.temporaryDirectory() : expand(setting, text);
         Disk disk = context.disk().get();
+        boolean isNew = !disk.exists(directory);
         try {
             disk.createDirectories(directory);
         } catch (IOException e) {
@@ -68,6 +69,13 @@ final class DirectoryFlags {
                     "failed to create directory " + directory + " for " + setting + ": " + reason(e)
                             + "; choose another one, or create it with write permission for this user",
                     e);
+        }
+        if (isNew) {
+            LOG.warn(
+                    "created {} for {}, because it did not exist; if it should hold data already, stop the server and"
+                            + " mount its disk",
+                    directory,
+                    setting);
         }
         if (!disk.isDirectory(directory)) {
             throw new StartException(

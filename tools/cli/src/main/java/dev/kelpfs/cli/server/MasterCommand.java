@@ -93,7 +93,9 @@ public final class MasterCommand implements ServingCommand {
         return new MasterSettings(flags, configuration)
                 .config(
                         hosts.settings(flags, flags.optionalPort("metricsPort"), security),
-                        new DirectoryFlags(invocation.context()).prepare("mdir", directory),
+                        SpaceReserve.adjust(
+                                invocation.context().disk().get(),
+                                new DirectoryFlags(invocation.context()).prepare("mdir", directory)),
                         !flags.isOn("disableHttp"));
     }
 }

@@ -56,7 +56,7 @@ final class MetadataDirectory {
         } catch (ConfigurationException e) {
             throw new StartException(String.valueOf(e.getMessage()), e);
         }
-        if (key.isEmpty()) return fallback.prepare();
+        if (key.isEmpty()) return SpaceReserve.adjust(disk, fallback.prepare());
         Path directory = new DirectoryFlags(context).prepareSetting(key.get(), configuration.text(key.get(), ""));
         Path store = directory.resolve(STORE);
         Path other = Path.of(fallbackText).resolve(STORE);
@@ -65,7 +65,7 @@ final class MetadataDirectory {
                     "this filer's metadata is in " + other + ", but " + key.get() + " in filer.toml selects "
                             + directory + "; move " + other + " to " + store + ", or remove that key");
         }
-        return directory;
+        return SpaceReserve.adjust(disk, directory);
     }
 
     private boolean isStore(Path directory) {
