@@ -8,8 +8,8 @@ import dev.kelpfs.core.FileId;
 @FunctionalInterface
 public interface AssignedIds {
     /**
-     * Called before data is sent under the id. If the volume server fails, the upload is retried with a new id and this
-     * method is called again.
+     * Called before data is sent under the id. If the volume server fails or is slow, this method is called again with a
+     * new id, possibly on another thread and after the upload has returned. Nothing is stored under such a late id.
      */
     void assigned(FileId id) throws KelpException;
 }

@@ -53,7 +53,7 @@ public final class ClusterVolumeMap implements AutoCloseable {
                 .build();
         this.follower = new MasterFollower(
                 options.masters(), channels, map, hello, KelpPeerHeader.announcer(self.store), options.ticker());
-        this.masters = new MasterClient(options, channels, follower);
+        this.masters = new MasterClient(options, channels, follower, Optional.empty());
     }
 
     /**

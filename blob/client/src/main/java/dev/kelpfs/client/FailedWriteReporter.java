@@ -20,11 +20,11 @@ import java.util.function.Supplier;
 
 /**
  * Reports volume servers that failed a write, so that the leader probes them immediately instead of directing more
- * writes to them. Reports are asynchronous and best effort. Each server is reported at most once a second, and masters
+ * writes to them. Reports are asynchronous and best effort. Each server is reported to each master at most once a second, and masters
  * that do not support the call (SeaweedFS masters) are not called again. Thread-safe.
  */
 final class FailedWriteReporter {
-    private static final int MAX_RUNNING = 4;
+    private static final int MAX_RUNNING = 16;
     private static final int TIMEOUT_SECONDS = 2;
     private static final Duration MIN_REPORT_INTERVAL = Duration.ofSeconds(1);
     private static final int SERVER_ERRORS = 500;
@@ -35,7 +35,7 @@ final class FailedWriteReporter {
     private final Semaphore permits = new Semaphore(MAX_RUNNING);
     /** Addresses of masters that do not support the call. */
     private final Set<String> unsupportedMasters = ConcurrentHashMap.newKeySet();
-    /** Time of the last report for each server. Entries are removed once {@link #MIN_REPORT_INTERVAL} has elapsed. */
+    /** Time of the last report for each master and server. Entries are removed once {@link #MIN_REPORT_INTERVAL} has elapsed. */
     @GuardedBy("reported")
     private final Map<String, Long> reported = new HashMap<>();
 
@@ -57,8 +57,13 @@ final class FailedWriteReporter {
     void failed(Location server, KelpException failure) {
         if (failure.httpStatus().orElse(SERVER_ERRORS) < SERVER_ERRORS
                 || Thread.currentThread().isInterrupted()) return;
+        suspect(server);
+    }
+
+    /** Reports a server that takes part in an overdue write. */
+    void suspect(Location server) {
         ServerAddress to = master.get();
-        if (unsupportedMasters.contains(to.http()) || !isDue(server.url())) return;
+        if (unsupportedMasters.contains(to.http()) || !isDue(to.http() + " " + server.url())) return;
         if (!permits.tryAcquire()) return;
         MastersGrpc.newStub(channels.to(to))
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)

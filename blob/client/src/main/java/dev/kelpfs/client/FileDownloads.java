@@ -8,15 +8,18 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads files. Tries every replica of the volume and, if all fail, looks up the volume again and tries once more. While
  * a server reports overload or no master responds, the known servers are retried with backoff; see {@link RetryPolicy}.
- * The total time is bounded by the read's {@link TimeLimit}. A server that timed out is moved to the end of the replica
+ * The total time is bounded by the read's {@link TimeLimit}. A replica that is overdue (see {@link HedgeDelay}) keeps its request
+ * while the next one is tried, and the first response wins. A server that timed out or was overdue is moved to the end of the replica
  * list for one minute, or until it responds. Thread-safe; every call blocks.
  */
 final class FileDownloads {
@@ -36,6 +39,8 @@ final class FileDownloads {
     private final TokenProvider tokens;
     private final ClientOptions options;
     private final UnresponsiveServers unresponsive;
+    private final HedgeDelay delay = new HedgeDelay();
+    private final Executor threads;
     private final LongFunction<Duration> masterOutageDuration;
 
     /**
@@ -48,7 +53,9 @@ final class FileDownloads {
             VolumeServerClient volumes,
             TokenProvider tokens,
             ClientOptions options,
-            LongFunction<Duration> masterOutageDuration) {
+            LongFunction<Duration> masterOutageDuration,
+            Executor threads) {
+        this.threads = threads;
         this.masterOutageDuration = masterOutageDuration;
         this.options = options;
         this.locations = locations;
@@ -177,7 +184,7 @@ final class FileDownloads {
     }
 
     /**
-     * Tries each server in turn.
+     * Tries each server in turn, without waiting for one that is overdue.
      *
      * @param laterSteps the number of subsequent steps to reserve time for
      * @param failures collects the errors of servers that failed
@@ -185,21 +192,61 @@ final class FileDownloads {
      */
     private @Nullable Response tryServers(
             Read read, List<Location> servers, int laterSteps, List<KelpException> failures) throws KelpException {
-        int steps = servers.size() + laterSteps;
-        for (Location server : servers) {
-            Response response;
-            try {
-                response = tryServer(read, server, read.time.share(steps--, options.requestTimeout()));
-            } catch (KelpException e) {
-                if (Thread.currentThread().isInterrupted()) throw e;
-                failures.add(e);
-                continue;
+        String description = "read of " + read.id;
+        try (Race<Reply> race = new Race<>(description, servers.size() > 1 ? threads : Runnable::run, Reply::close)) {
+            int started = 0;
+            int running = 0;
+            while (started < servers.size() || running > 0) {
+                Optional<Reply> reply = Optional.empty();
+                if (started < servers.size()) {
+                    Location server = servers.get(started);
+                    Duration limit = read.time.share(servers.size() + laterSteps - started, options.requestTimeout());
+                    race.start(() -> attempt(read, server, limit));
+                    started++;
+                    running++;
+                    if (started < servers.size()) {
+                        reply = delay.await(race, Duration.ZERO);
+                        if (reply.isEmpty()) {
+                            unresponsive.add(server.url());
+                            continue;
+                        }
+                    }
+                }
+                Response response = accept(reply.isPresent() ? reply.get() : race.next(), failures);
+                if (response != null) return response;
+                running--;
             }
-            if (response.isOk()) return response;
-            if (response.status() == RANGE_NOT_SATISFIABLE) throw response.toException();
-            if (response.status() == NOT_FOUND) response.close();
-            else failures.add(response.toException());
+            return null;
         }
+    }
+
+    /** The end of a request to one server. Exactly one component is set. */
+    private record Reply(
+            @Nullable Response response, @Nullable KelpException failure) {
+        void close() {
+            if (response != null) response.close();
+        }
+    }
+
+    private Reply attempt(Read read, Location server, Duration limit) {
+        long startNanos = options.ticker().nanos();
+        try {
+            Response response = tryServer(read, server, limit);
+            if (response.isOk()) delay.record(options.ticker().since(startNanos));
+            return new Reply(response, null);
+        } catch (KelpException e) {
+            return new Reply(null, e);
+        }
+    }
+
+    /** Returns the response if it has the file. Otherwise closes it, and adds any error to {@code failures}. */
+    private static @Nullable Response accept(Reply reply, List<KelpException> failures) throws KelpException {
+        Response response = reply.response;
+        if (response == null) failures.add(Objects.requireNonNull(reply.failure));
+        else if (response.isOk()) return response;
+        else if (response.status() == RANGE_NOT_SATISFIABLE) throw response.toException();
+        else if (response.status() == NOT_FOUND) response.close();
+        else failures.add(response.toException());
         return null;
     }
 

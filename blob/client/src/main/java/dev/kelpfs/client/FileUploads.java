@@ -1,24 +1,21 @@
 package dev.kelpfs.client;
 
 import dev.kelpfs.client.VolumeServerClient.Response;
+import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /**
  * Uploads content in a single request. Writing the same bytes under the same id is idempotent, so a request that gets
- * no response is resent to the same server. After a 5xx error, the upload switches to a new id on another volume and
- * deletes anything stored under the old id. A 4xx error is not retried. Thread-safe; every call blocks.
+ * no response is resent to the same server. An upload that may choose its id moves to another volume if it fails or is
+ * overdue; see {@link HedgedUploads}. A 4xx error is not retried. Thread-safe; every call blocks.
  */
 final class FileUploads {
-    private static final int MAX_ATTEMPTS = 5;
     private static final int UNAUTHORIZED = 401;
-    /** The first attempt gets only a third of the time budget, leaving enough time to fail over to another server. */
-    private static final int FIRST_ATTEMPT_DIVISOR = 3;
-
     private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(5);
 
     private final MasterClient masters;
@@ -26,13 +23,19 @@ final class FileUploads {
     private final RandomGenerator random;
     private final ClientOptions options;
     private final FailedWriteReporter reports;
+    private final HedgedUploads hedged;
+    private final Executor threads;
 
     FileUploads(
             MasterClient masters,
             VolumeServerClient volumes,
             RandomGenerator random,
             ClientOptions options,
-            FailedWriteReporter reports) {
+            FailedWriteReporter reports,
+            HedgedUploads hedged,
+            Executor threads) {
+        this.hedged = hedged;
+        this.threads = threads;
         this.reports = reports;
         this.masters = masters;
         this.volumes = volumes;
@@ -55,67 +58,52 @@ final class FileUploads {
     StoredFile put(Piece piece, Placement placement, AssignedIds ids) throws KelpException {
         Assignment first = masters.assign(placement, 1);
         ids.assigned(first.id());
-        return putFirstAt(piece, first, ids);
-    }
+        UploadSteps<StoredFile> steps = new UploadSteps<>() {
+            @Override
+            public Assignment assign() throws KelpException {
+                Assignment next = masters.assign(placement, 1);
+                ids.assigned(next.id());
+                return next;
+            }
 
-    /**
-     * Uploads under a reserved, unused id, falling back to a new id if the volume server fails.
-     *
-     * @param ids notified of each new id before any data is sent
-     */
-    StoredFile putFirstAt(Piece piece, Assignment reserved, AssignedIds ids) throws KelpException {
-        long startNanos = options.ticker().nanos();
-        TimeLimit time = TimeLimit.ofUpload(options);
-        Assignment assignment = reserved;
-        for (int attempt = 1; ; attempt++) {
-            if (attempt > 1) {
-                assignment = masters.assign(reserved.placement(), 1);
-                ids.assigned(assignment.id());
+            @Override
+            public StoredFile store(Assignment id, Duration timeout) throws KelpException {
+                return send(piece, id, id.servers().get(0), timeout);
             }
-            try {
-                return send(piece, assignment, assignment.servers().get(0), timeFor(attempt, time));
-            } catch (KelpException e) {
-                // A rejected upload stored nothing, so there is nothing to delete.
-                if (e.isFinal()) throw e;
-                discard(assignment);
-                waitOrThrow(attempt, startNanos, e, "upload of " + assignment.id());
+
+            @Override
+            public void discard(Assignment id) {
+                FileUploads.this.discard(id);
             }
+        };
+        try {
+            return hedged.put(first, piece.content.bytes(), steps, threads);
+        } catch (KelpException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new KelpException("upload of " + first.id() + " failed: " + e, e);
         }
     }
 
     /** Uploads under a previously assigned id, trying every server that holds its volume. */
     StoredFile put(Piece piece, Assignment assigned) throws KelpException {
-        long startNanos = options.ticker().nanos();
-        TimeLimit time = TimeLimit.ofUpload(options);
+        UploadRetries retries = new UploadRetries(options);
         Assignment assignment = assigned;
-        for (int attempt = 1; ; attempt++) {
+        while (true) {
+            Location server = assignment
+                    .servers()
+                    .get(retries.failures() % assignment.servers().size());
             try {
-                Location server = assignment
-                        .servers()
-                        .get((attempt - 1) % assignment.servers().size());
-                return send(piece, assignment, server, timeFor(attempt, time));
+                return send(piece, assignment, server, retries.timeout());
             } catch (KelpException e) {
+                reports.failed(server, e);
                 // Tokens are only valid for seconds, and the id may have been assigned long ago.
                 boolean tokenExpired = e.httpStatus().orElse(0) == UNAUTHORIZED && assignment == assigned;
                 if (e.isFinal() && !tokenExpired) throw e;
                 if (tokenExpired) assignment = assigned.withToken(masters.writeToken(assigned.first()));
-                waitOrThrow(attempt, startNanos, e, "upload of " + assignment.id());
+                retries.waitOrThrow(e, assignment);
             }
         }
-    }
-
-    private Duration timeFor(int attempt, TimeLimit time) {
-        boolean mayRepeat = attempt == 1 && !options.retryTimeout().isZero();
-        return time.share(mayRepeat ? FIRST_ATTEMPT_DIVISOR : 1, options.requestTimeout());
-    }
-
-    private void waitOrThrow(int attempt, long startNanos, KelpException failed, String what) throws KelpException {
-        // Always allow one retry: an unresponsive first server may have used up the retry timeout while other servers
-        // are healthy.
-        Duration elapsed = attempt == 1 ? Duration.ZERO : options.ticker().since(startNanos);
-        Optional<Duration> wait = new RetryPolicy(options.retryTimeout()).waitAfter(attempt, elapsed);
-        if (attempt >= MAX_ATTEMPTS || wait.isEmpty() || Thread.currentThread().isInterrupted()) throw failed;
-        Sleeper.of(wait.get(), what);
     }
 
     /**
@@ -128,9 +116,6 @@ final class FileUploads {
             if (!response.isOk()) throw response.toException();
             String url = volumes.addressOf(server) + "/" + assignment.path();
             return new StoredFile(assignment.id(), piece.content.bytes(), response.etag(), url, 0);
-        } catch (KelpException e) {
-            reports.failed(server, e);
-            throw e;
         }
     }
 

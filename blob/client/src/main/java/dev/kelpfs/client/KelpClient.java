@@ -7,6 +7,8 @@ import dev.kelpfs.rpc.KelpPeerHeader;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.wire.kelp.KnownNames;
+import dev.kelpfs.wire.master.AssignRequest;
+import dev.kelpfs.wire.master.AssignResponse;
 import dev.kelpfs.wire.master.KeepConnectedRequest;
 import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import java.io.IOException;
@@ -16,6 +18,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,6 +47,7 @@ public final class KelpClient implements AutoCloseable {
     private final AtomicBoolean following = new AtomicBoolean();
     private final MasterClient masters;
     private final VolumeLocations locations;
+    private final HedgedUploads hedged;
     private final FileUploads uploads;
     private final FileDownloads reads;
     private final FileDeletes deletes;
@@ -66,20 +70,17 @@ public final class KelpClient implements AutoCloseable {
                 .build();
         this.follower = new MasterFollower(
                 options.masters(), channels, map, hello, KelpPeerHeader.announcer(), options.ticker());
-        this.masters = new MasterClient(options, channels, follower);
+        this.masters = new MasterClient(options, channels, follower, Optional.of(threads));
         String filer = options.behavior().filer();
         VolumeLocations.LookUp throughFiler = (volume, time) ->
                 new MasterClient.VolumeLookup(Map.of(volume, List.of(new Location(filer, filer, 0, ""))), Map.of());
         this.locations = new VolumeLocations(options, map, filer.isEmpty() ? masters::locate : throughFiler, random);
         VolumeServerClient volumes = new VolumeServerClient(options, threads);
         TokenProvider tokens = new TokenProvider(masters, readTokens, options, threads);
-        this.uploads = new FileUploads(
-                masters,
-                volumes,
-                random,
-                options,
-                new FailedWriteReporter(masters::likelyLeader, channels, options.ticker()));
-        this.reads = new FileDownloads(locations, volumes, tokens, options, masters::elapsed);
+        FailedWriteReporter reports = new FailedWriteReporter(masters::likelyLeader, channels, options.ticker());
+        this.hedged = new HedgedUploads(options, reports, new AbandonedIds(this::discard, options.ticker()));
+        this.uploads = new FileUploads(masters, volumes, random, options, reports, hedged, threads);
+        this.reads = new FileDownloads(locations, volumes, tokens, options, masters::elapsed, threads);
         this.deletes = new FileDeletes(locations, volumes, tokens, options);
         this.batchDeletes = new BatchDeleter(masters, deletes, volumes, channels, options, threads);
     }
@@ -110,8 +111,18 @@ public final class KelpClient implements AutoCloseable {
     }
 
     /**
+     * Sends an assign request on behalf of another client.
+     *
+     * @return the master's response, which may hold an error
+     * @throws KelpException as for {@link #callLeader}
+     */
+    public AssignResponse assign(AssignRequest request) throws KelpException {
+        return masters.assign(request);
+    }
+
+    /**
      * Stores a file under a new id, in chunks if it is larger than {@link ClientOptions.Chunks#bytes}. If a volume
-     * server fails, the client switches to another id and tries to delete anything the first server stored.
+     * server fails or is overdue, the client switches to another id and tries to delete anything the first server stored.
      *
      * @throws KelpException if the file could not be stored; rejections (too large, not permitted) are not retried
      */
@@ -129,12 +140,21 @@ public final class KelpClient implements AutoCloseable {
     }
 
     /**
-     * Like {@link #put(NewFile, Placement, AssignedIds)}, but first tries a reserved, unused id.
+     * Runs an upload whose steps the caller supplies, with the retries and hedging of {@link #put(NewFile, Placement)}.
+     * The data must not be reused afterwards if an abandoned write could be harmed by seeing it change.
      *
-     * @param ids notified of each fallback id before anything is stored under it; not called for the reserved id
+     * @param first an unused id to try first
+     * @param bytes the size of the data
+     * @return the result of the one write that was kept
+     * @throws IOException the last failure of a step
      */
-    public StoredFile put(NewFile file, Assignment reserved, AssignedIds ids) throws KelpException {
-        return store(file, reserved.placement(), piece -> uploads.putFirstAt(piece, reserved, ids));
+    public <T> T put(Assignment first, long bytes, UploadSteps<T> steps) throws IOException {
+        return put(first, bytes, steps, threads);
+    }
+
+    /** Like {@link #put(Assignment, long, UploadSteps)}, but runs the steps on the given threads. */
+    public <T> T put(Assignment first, long bytes, UploadSteps<T> steps, Executor stepThreads) throws IOException {
+        return hedged.put(first, bytes, steps, stepThreads);
     }
 
     /**
@@ -241,6 +261,7 @@ public final class KelpClient implements AutoCloseable {
     /** Closes the client and cancels all in-flight requests. */
     @Override
     public void close() {
+        hedged.close();
         follower.close();
         masters.close();
         channels.close();

@@ -55,7 +55,8 @@ public class KelpException extends IOException {
                 message, cause, reason, reason == Reason.NO_SPACE ? ServerAddress.redact(description) : "");
     }
 
-    KelpException(String message, int httpStatus) {
+    /** Creates an exception for a volume server's error response. */
+    public KelpException(String message, int httpStatus) {
         super(message);
         this.httpStatus = httpStatus;
         this.reason = Reason.OTHER;
@@ -99,7 +100,7 @@ public class KelpException extends IOException {
     }
 
     /** Returns whether the rejection is final, meaning that any other server would reject the request too. */
-    boolean isFinal() {
+    public boolean isFinal() {
         return httpStatus >= 400 && httpStatus < 500 && httpStatus != 408 && httpStatus != TOO_MANY_REQUESTS;
     }
 }

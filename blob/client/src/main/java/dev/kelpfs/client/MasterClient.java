@@ -34,15 +34,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the masters. It tries the leader or the last responsive master first, then the other masters,
- * following any leader hints. With multiple masters, the first round uses a short timeout, so that a hung master delays
- * a request by only a second; masters that timed out are tried last in later rounds. After a failed round the client
+ * following any leader hints. With multiple masters, assignments and lookups are hedged: a master that is overdue
+ * keeps its request while the next one is tried. Other requests are never outstanding twice; their first round uses a
+ * short timeout instead. Masters that timed out or were overdue are tried last. After a failed round the client
  * backs off; see {@link RetryPolicy}. All requests are safe to retry, because a file id whose response was lost is
  * simply never used. Thread-safe; every call blocks.
  */
@@ -56,6 +59,9 @@ final class MasterClient implements AutoCloseable {
      * Timeout for the first round when there are multiple masters, so that a hung master does not block its clients.
      */
     private static final Duration FIRST_ROUND_TIMEOUT = Duration.ofSeconds(1);
+
+    /** The time after which a hedged request is also sent to the next master. No new leader is elected sooner. */
+    private static final Duration HEDGE_DELAY = Duration.ofMillis(300);
 
     private static final Duration HINT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration UNREACHABLE_BACKOFF = Duration.ofMinutes(1);
@@ -81,6 +87,8 @@ final class MasterClient implements AutoCloseable {
     private volatile @Nullable Long lastFailureNanos;
 
     private final Outage outage;
+    private final Optional<Executor> threads;
+    private final UnresponsiveServers unresponsive;
 
     /** The last master that responded. Updated without locking; a stale value only costs one extra attempt. */
     private volatile @Nullable ServerAddress preferred;
@@ -89,8 +97,11 @@ final class MasterClient implements AutoCloseable {
      * Creates a client.
      *
      * @param follower supplies the current leader while its location stream is connected
+     * @param threads runs hedged requests; if empty, no request is hedged
      */
-    MasterClient(ClientOptions options, RpcChannels channels, MasterFollower follower) {
+    MasterClient(ClientOptions options, RpcChannels channels, MasterFollower follower, Optional<Executor> threads) {
+        this.threads = threads;
+        this.unresponsive = new UnresponsiveServers(options.ticker());
         this.options = options;
         this.channels = channels;
         this.follower = follower;
@@ -119,7 +130,8 @@ final class MasterClient implements AutoCloseable {
                 .setDataNode(placement.node())
                 .setWritableVolumeCount(placement.growth())
                 .build();
-        AssignResponse response = invoke("assign", (master, limit) -> assign(master, request, limit));
+        AssignResponse response =
+                hedge("assign", (master, limit) -> assign(master, request, limit), options.retryTimeout());
         String error = response.getError();
         if (!error.isEmpty())
             throw KelpException.rejected(
@@ -134,6 +146,11 @@ final class MasterClient implements AutoCloseable {
                 servers,
                 response.getAuth(),
                 placement);
+    }
+
+    /** Sends an assign request as it is, and returns the response even if it holds an error. */
+    AssignResponse assign(AssignRequest request) throws KelpException {
+        return hedge("assign", (master, limit) -> stub(master, limit).assign(request), options.retryTimeout());
     }
 
     ClusterSettings settings() throws KelpException {
@@ -159,7 +176,7 @@ final class MasterClient implements AutoCloseable {
                 .build();
         VolumeLookup result = new VolumeLookup(new HashMap<>(), new HashMap<>());
         add(
-                invoke(
+                hedge(
                         "lookup of " + volume,
                         (master, limit) -> stub(master, time.share(1, limit)).lookupVolume(request),
                         retryTimeout),
@@ -302,42 +319,132 @@ final class MasterClient implements AutoCloseable {
      * @param retryTimeout how long to retry while no master responds
      */
     private <A> A invoke(String description, Call<A> call, Duration retryTimeout) throws KelpException {
-        RetryPolicy retry = new RetryPolicy(retryTimeout);
-        long startNanos = options.ticker().nanos();
-        Set<ServerAddress> timedOut = new HashSet<>();
-        for (int tries = 1; ; tries++) {
-            MasterSelector round = new MasterSelector(
-                    options.masters(), first().filter(master -> !timedOut.contains(master)), timedOut);
-            Duration limit = limit(tries == 1 && hasOtherMasters() ? FIRST_ROUND_TIMEOUT : ATTEMPT_TIMEOUT);
-            StatusRuntimeException last = null;
-            for (Optional<ServerAddress> next = round.next(); next.isPresent(); next = round.next()) {
-                ServerAddress master = next.get();
-                try {
-                    A response = call.invoke(master, limit);
-                    preferred = master;
-                    outage.end();
-                    return response;
-                } catch (StatusRuntimeException e) {
-                    if (!isRetryable(e)) {
-                        outage.end();
-                        throw failure(description, master, e);
-                    }
-                    last = e;
-                    // Evict the channel now: its state lags behind the failure, so the next call would otherwise fail
-                    // on it too.
-                    if (ConnectFailures.isUnconnected(e.getStatus())) channels.evict(master);
-                    if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
-                        timedOut.add(master);
-                        follower.reportTimeout(master);
-                    }
-                    if (e.getStatus().getCode() == Status.Code.UNAVAILABLE)
-                        leaderHint(master, e).ifPresent(round::tryLeader);
+        return new Request<>(description, call, false).run(retryTimeout);
+    }
+
+    /** Like {@link #invoke(String, Call, Duration)}, for requests that may be outstanding on several masters. */
+    private <A> A hedge(String description, Call<A> call, Duration retryTimeout) throws KelpException {
+        return new Request<>(description, call, threads.isPresent() && hasOtherMasters()).run(retryTimeout);
+    }
+
+    /** The end of a call to one master. Either the response or the failure is set. */
+    private record Reply<A>(
+            ServerAddress master,
+            @Nullable A response,
+            @Nullable StatusRuntimeException failure) {}
+
+    /** One request across all its rounds. Confined to the caller's thread, except for {@link #attempt}. */
+    private final class Request<A> {
+        private final String description;
+        private final Call<A> call;
+        private final boolean isHedged;
+        private final Race<Reply<A>> race;
+
+        /** The masters that have not replied yet, by HTTP address. */
+        private final Set<String> pending = new HashSet<>();
+
+        private @Nullable StatusRuntimeException last;
+
+        Request(String description, Call<A> call, boolean isHedged) {
+            this.description = description;
+            this.call = call;
+            this.isHedged = isHedged;
+            this.race = new Race<>(description, isHedged ? threads.orElseThrow() : Runnable::run, late -> {});
+        }
+
+        A run(Duration retryTimeout) throws KelpException {
+            RetryPolicy retry = new RetryPolicy(retryTimeout);
+            long startNanos = options.ticker().nanos();
+            try (race) {
+                for (int tries = 1; ; tries++) {
+                    MasterSelector round = newRound();
+                    boolean isShort = tries == 1 && hasOtherMasters() && !isHedged;
+                    A response = runRound(round, limit(isShort ? FIRST_ROUND_TIMEOUT : ATTEMPT_TIMEOUT));
+                    if (response != null) return response;
+                    Optional<Duration> wait = retry.waitAfter(tries, elapsed(startNanos));
+                    response = wait.isPresent() ? await(wait.get(), round) : awaitPending(round);
+                    if (response != null) return response;
+                    if (wait.isEmpty()) throw noMasterAvailable(description, retryTimeout, last);
                 }
             }
-            Optional<Duration> wait = retry.waitAfter(tries, elapsed(startNanos));
-            if (wait.isEmpty()) throw noMasterAvailable(description, retryTimeout, last);
-            Sleeper.of(wait.get(), description);
         }
+
+        private MasterSelector newRound() {
+            Set<ServerAddress> slow = new HashSet<>(options.masters());
+            slow.removeIf(MasterClient.this::isResponsive);
+            return new MasterSelector(options.masters(), first().filter(MasterClient.this::isResponsive), slow);
+        }
+
+        private @Nullable A runRound(MasterSelector round, Duration limit) throws KelpException {
+            for (Optional<ServerAddress> next = round.next(); next.isPresent(); next = round.next()) {
+                ServerAddress master = next.get();
+                if (!pending.add(master.http())) continue;
+                race.start(() -> attempt(master, limit));
+                A response = await(HEDGE_DELAY, round);
+                if (response != null) return response;
+                if (pending.contains(master.http())) markOverdue(master);
+            }
+            return null;
+        }
+
+        private Reply<A> attempt(ServerAddress master, Duration limit) {
+            try {
+                A response = call.invoke(master, limit);
+                unresponsive.remove(master.http());
+                return new Reply<>(master, response, null);
+            } catch (StatusRuntimeException e) {
+                // Evict the channel now: its state lags behind the failure, so the next call would otherwise fail on it
+                // too.
+                if (ConnectFailures.isUnconnected(e.getStatus())) channels.evict(master);
+                if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) {
+                    unresponsive.add(master.http());
+                    follower.reportTimeout(master);
+                } else {
+                    unresponsive.remove(master.http());
+                }
+                return new Reply<>(master, null, e);
+            }
+        }
+
+        private @Nullable A await(Duration time, MasterSelector round) throws KelpException {
+            Optional<Reply<A>> reply = race.next(time);
+            return reply.isPresent() ? accept(reply.get(), round) : null;
+        }
+
+        private @Nullable A awaitPending(MasterSelector round) throws KelpException {
+            A response = null;
+            while (response == null && !pending.isEmpty()) response = accept(race.next(), round);
+            return response;
+        }
+
+        /** Returns the response, or null if the request should be retried. */
+        private @Nullable A accept(Reply<A> reply, MasterSelector round) throws KelpException {
+            pending.remove(reply.master.http());
+            StatusRuntimeException failure = reply.failure;
+            if (failure == null) {
+                preferred = reply.master;
+                outage.end();
+                return reply.response;
+            }
+            if (!isRetryable(failure)) {
+                outage.end();
+                throw failure(description, reply.master, failure);
+            }
+            last = failure;
+            if (failure.getStatus().getCode() == Status.Code.UNAVAILABLE)
+                leaderHint(reply.master, failure).ifPresent(round::tryLeader);
+            return null;
+        }
+    }
+
+    /** Tries a master last from now on, and moves the location stream away from it unless it responds soon. */
+    private void markOverdue(ServerAddress master) {
+        if (!isResponsive(master)) return;
+        unresponsive.add(master.http());
+        CompletableFuture.delayedExecutor(FIRST_ROUND_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS, Runnable::run)
+                .execute(() -> {
+                    if (!isResponsive(master)) follower.reportTimeout(master);
+                });
     }
 
     /** Returns the leader if it is already known, otherwise an arbitrary master. */
@@ -355,7 +462,13 @@ final class MasterClient implements AutoCloseable {
 
     private Optional<ServerAddress> first() {
         Optional<ServerAddress> known = follower.leader();
-        return known.isPresent() ? known : Optional.ofNullable(preferred);
+        return known.filter(this::isResponsive)
+                .or(() -> Optional.ofNullable(preferred))
+                .or(() -> known);
+    }
+
+    private boolean isResponsive(ServerAddress master) {
+        return !unresponsive.contains(master.http());
     }
 
     /** Queries a follower for the current leader. Returns empty if the master is unreachable or knows of no leader. */

@@ -19,8 +19,12 @@ record RetryPolicy(Duration timeout) {
     Optional<Duration> waitAfter(int failedRounds, Duration elapsed) {
         Duration remaining = timeout.minus(elapsed);
         if (remaining.isNegative() || remaining.isZero()) return Optional.empty();
+        return Optional.of(TimeLimit.shorter(delayAfter(failedRounds), remaining));
+    }
+
+    /** Returns the delay after the given number of failed rounds, regardless of any timeout. */
+    static Duration delayAfter(int failedRounds) {
         double wait = FIRST_WAIT_MILLIS * Math.pow(1.5, failedRounds - 1.0);
-        Duration delay = Duration.ofMillis((long) Math.min(wait, MAX_WAIT_MILLIS));
-        return Optional.of(delay.compareTo(remaining) < 0 ? delay : remaining);
+        return Duration.ofMillis((long) Math.min(wait, MAX_WAIT_MILLIS));
     }
 }

@@ -11,6 +11,7 @@ import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.master.KeepConnectedResponse;
 import dev.kelpfs.wire.master.VolumeLocation;
+import io.grpc.Status;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -276,6 +277,21 @@ class FollowTest {
             cluster.master.holders = List.of(1);
 
             assertThat(client.get(id).orElseThrow().readAll()).hasSize(1);
+        }
+    }
+
+    /** Regression test: each round waited for the silent leader again, the later ones for 11 seconds. */
+    @Test
+    void keepsAskingOtherMasterWhileLeaderIsSilent() throws Exception {
+        try (FakeCluster paused = new FakeCluster(1);
+                FakeCluster electing = new FakeCluster(1);
+                KelpClient kelp =
+                        KelpClient.connect(ClientOptions.of(paused.masterAddress(), electing.masterAddress()))) {
+            paused.master.hangs = true;
+            electing.master.failures.addAll(List.of(Status.UNAVAILABLE, Status.UNAVAILABLE));
+            assertThat(kelp.assign(Placement.DEFAULT, 1).servers().get(0).url())
+                    .isEqualTo(electing.server(0).url());
+            assertThat(paused.master.assigns).hasSizeLessThan(2);
         }
     }
 

@@ -14,7 +14,7 @@ public interface ChunkStore {
     /**
      * The stored form of a chunk.
      *
-     * @param bytes must not be modified until {@link ChunkStore#put} returns
+     * @param bytes must not be modified until {@link ChunkStore#put} returns; an abandoned write may read them later
      * @param gzipped whether the bytes are gzipped; readers get the uncompressed content
      * @param synced whether all replicas must sync the chunk before it is acknowledged
      */

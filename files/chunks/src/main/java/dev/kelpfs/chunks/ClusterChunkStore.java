@@ -1,7 +1,5 @@
 package dev.kelpfs.chunks;
 
-import dev.kelpfs.client.AssignedIds;
-import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.ByteRange;
 import dev.kelpfs.client.FileContent;
 import dev.kelpfs.client.KelpClient;
@@ -35,25 +33,7 @@ public final class ClusterChunkStore implements ChunkStore {
 
     @Override
     public FileId put(StoredForm chunk, Placement placement) throws IOException {
-        return put(chunk, placement, id -> {});
-    }
-
-    /**
-     * Stores a chunk under a new id, reporting each assigned id.
-     *
-     * @param ids notified of each id before any data is stored under it; if this callback fails, the upload fails
-     */
-    public FileId put(StoredForm chunk, Placement placement, AssignedIds ids) throws IOException {
-        return client.put(fileOf(chunk), placement, ids).id();
-    }
-
-    /**
-     * Stores a chunk under a reserved id, or under a new id if the reserved id's server fails.
-     *
-     * @param ids notified of each new id before any data is stored under it; if this callback fails, the upload fails
-     */
-    public FileId put(StoredForm chunk, Assignment reserved, AssignedIds ids) throws IOException {
-        return client.put(fileOf(chunk), reserved, ids).id();
+        return client.put(fileOf(chunk), placement).id();
     }
 
     private static NewFile fileOf(StoredForm chunk) {

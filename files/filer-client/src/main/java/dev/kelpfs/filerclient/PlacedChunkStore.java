@@ -7,11 +7,13 @@ import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Location;
 import dev.kelpfs.client.NewFile;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.client.UploadSteps;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.wire.filer.AssignVolumeResponse;
 import dev.kelpfs.wire.kelp.AssignedData;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,9 +23,6 @@ import java.util.List;
  * path.
  */
 final class PlacedChunkStore implements ChunkStore {
-    /** Maximum number of upload attempts. Each retry requests a new assignment from the filer. */
-    private static final int MAX_ATTEMPTS = 3;
-
     private final FilerClient filer;
     private final KelpClient client;
     private final ChunkStore chunks;
@@ -40,20 +39,24 @@ final class PlacedChunkStore implements ChunkStore {
     public FileId put(StoredForm chunk, Placement placement) throws IOException {
         NewFile plain = NewFile.of(chunk.bytes());
         NewFile file = chunk.gzipped() ? plain.gzipped() : plain;
-        KelpException failed = null;
-        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            AssignedData assigned = filer.assign(path, placement);
-            Assignment place = assignment(assigned.getPlace(), placement);
-            try {
-                return client.upload(place, chunk.synced() || assigned.getSynced() ? file.synced() : file)
-                        .id();
-            } catch (KelpException e) {
-                chunks.discard(List.of(place.id()));
-                if (failed != null) e.addSuppressed(failed);
-                failed = e;
+        AssignedData first = filer.assign(path, placement);
+        NewFile sent = chunk.synced() || first.getSynced() ? file.synced() : file;
+        return client.put(assignment(first.getPlace(), placement), chunk.bytes().length, new UploadSteps<FileId>() {
+            @Override
+            public Assignment assign() throws IOException {
+                return assignment(filer.assign(path, placement).getPlace(), placement);
             }
-        }
-        throw failed;
+
+            @Override
+            public FileId store(Assignment id, Duration timeout) throws KelpException {
+                return client.upload(id, sent).id();
+            }
+
+            @Override
+            public void discard(Assignment id) {
+                chunks.discard(List.of(id.id()));
+            }
+        });
     }
 
     private static Assignment assignment(AssignVolumeResponse place, Placement placement) {

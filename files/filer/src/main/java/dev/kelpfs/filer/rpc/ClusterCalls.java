@@ -121,7 +121,7 @@ final class ClusterCalls {
     }
 
     private AssignResponse assign(AssignRequest request) throws KelpException {
-        return cluster.callLeader("assign", master -> master.assign(request));
+        return cluster.assign(request);
     }
 
     private static AssignVolumeResponse failed(String reason) {

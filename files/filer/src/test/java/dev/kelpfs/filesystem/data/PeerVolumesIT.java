@@ -53,7 +53,7 @@ class PeerVolumesIT {
                 assertThat(volumes.open(id.id(), 0, 10))
                         .as("nothing is stored yet")
                         .isEmpty();
-                assertThat(volumes.store(id, chunk)).isTrue();
+                volumes.store(id, chunk, Await.MAX_TIMEOUT);
                 assertThat(volumes.open(id.id(), 0, content.length)
                                 .orElseThrow()
                                 .readAllBytes())

@@ -7,6 +7,7 @@ import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.Cookie;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -135,13 +136,13 @@ public final class FileIdLeases implements AutoCloseable {
         }
     }
 
-    /** Releases the reserved ids of a placement. Called after a write to their volume has failed. */
-    void release(Placement placement) {
+    /** Releases the reserved ids of a placement if they are on a volume where a write has failed or is overdue. */
+    void release(Placement placement, VolumeId volume) {
         Lease lease = leases.get(placement);
         if (lease == null) return;
         lease.lock.lock();
         try {
-            release(lease);
+            if (!lease.ids.isEmpty() && lease.ids.getFirst().id().volume().equals(volume)) release(lease);
         } finally {
             lease.lock.unlock();
         }

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.kelpfs.chunks.ChunkStore;
 import dev.kelpfs.client.Assignment;
+import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Location;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
@@ -26,15 +27,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Direct access to the in-process volume server. If the server does not have a file or rejects a request, the caller
  * falls back to the cluster. Thread-safe.
  */
 public final class LocalVolumes {
-    private static final Logger LOG = LoggerFactory.getLogger(LocalVolumes.class);
+    private static final int NOT_FOUND = 404;
+    private static final int INTERNAL_ERROR = 500;
     private static final int MAX_CORRUPT = 10_000;
     private static final Duration CORRUPT_TTL = Duration.ofMinutes(10);
 
@@ -192,19 +192,22 @@ public final class LocalVolumes {
     /**
      * Stores a file locally and on the other replicas of its volume.
      *
-     * @return false if any replica rejected the write
+     * @throws KelpException if any replica rejected the write
      */
-    boolean store(Assignment id, ChunkStore.StoredForm chunk) throws InterruptedIOException {
+    void store(Assignment id, ChunkStore.StoredForm chunk) throws KelpException {
         try {
             files.store(
                     new InProcessFiles.NewFile(id.id(), chunk.bytes(), chunk.gzipped(), chunk.synced(), id.token()));
-            return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while uploading " + id.id());
+            throw new KelpException("upload of " + id.id() + " was interrupted", e);
         } catch (IOException e) {
-            LOG.debug("local write of {} failed, falling back to the cluster: {}", id.id(), e.getMessage());
-            return false;
+            // A volume that has left this server is no reason to give up on other volumes.
+            int status = e.getCause() instanceof HttpException rejected && rejected.status() != NOT_FOUND
+                    ? rejected.status()
+                    : INTERNAL_ERROR;
+            throw new KelpException(
+                    "upload of " + id.id() + " to " + url + " returned " + status + ": " + e.getMessage(), status);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.kelpfs.filesystem.data;
 import dev.kelpfs.chunks.ChunkStore;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.KelpClient;
+import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Location;
 import dev.kelpfs.client.UnresponsiveServers;
 import dev.kelpfs.core.FileId;
@@ -30,8 +31,8 @@ import java.util.concurrent.ExecutionException;
 
 /**
  * Stores and reads chunks on remote volume servers using the server's own HTTP client, which is cheaper than the client
- * library. Each request is sent once, to a single server. Failures are left to the caller, which falls back to the
- * whole cluster. Thread-safe; all calls block.
+ * library. Each request is sent once, to a single server. Failures are left to the caller, which turns to other
+ * servers. Thread-safe; all calls block.
  */
 public final class PeerVolumes {
     /**
@@ -39,12 +40,15 @@ public final class PeerVolumes {
      * server mid-stream.
      */
     private static final int MAX_READ_BYTES = 256 << 10;
-    /** Timeout of a direct write. Kept short because the caller retries with a longer timeout. */
-    private static final Duration STORE_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+
+    /** Timeout of a read that another replica could serve. If all time out, the client library waits for them. */
+    private static final Duration REPLICATED_READ_TIMEOUT = Duration.ofMillis(500);
+
     private static final int OK = 200;
     private static final int CREATED = 201;
+    private static final int UNCHANGED = 204;
     private static final int PARTIAL = 206;
     private static final int UNAUTHORIZED = 401;
 
@@ -62,12 +66,6 @@ public final class PeerVolumes {
      */
     private final UnresponsiveServers unresponsiveForReads;
     /**
-     * Like {@link #unresponsiveForReads}, but for writes. Tracked separately because reads can be slow for reasons that
-     * do not affect writes, such as a cold disk.
-     */
-    private final UnresponsiveServers unresponsiveForWrites;
-
-    /**
      * Creates a client.
      *
      * @param access holds the signing key for read tokens
@@ -77,15 +75,20 @@ public final class PeerVolumes {
         this.peers = peers;
         this.access = access;
         this.unresponsiveForReads = new UnresponsiveServers(ticker);
-        this.unresponsiveForWrites = new UnresponsiveServers(ticker);
+    }
+
+    /** Returns the client for the whole cluster. */
+    KelpClient client() {
+        return cluster;
     }
 
     /**
      * Stores a chunk on the first server of an assignment, which replicates it to the others.
      *
-     * @return false if the write is not confirmed; the same chunk may be resent under the same id
+     * @param timeout how long the request may go without progress
+     * @throws KelpException if the write is not confirmed
      */
-    boolean store(Assignment id, ChunkStore.StoredForm chunk) throws InterruptedIOException {
+    void store(Assignment id, ChunkStore.StoredForm chunk, Duration timeout) throws KelpException {
         List<String> headers = new ArrayList<>(List.of("Content-Type", "application/octet-stream"));
         if (chunk.gzipped()) headers.addAll(List.of("Content-Encoding", "gzip"));
         if (!id.token().isEmpty()) headers.addAll(List.of("Authorization", "Bearer " + id.token()));
@@ -95,29 +98,29 @@ public final class PeerVolumes {
                 "/" + id.path() + (chunk.synced() ? "?fsync=true" : ""),
                 headers,
                 List.of(Unpooled.wrappedBuffer(chunk.bytes())),
-                STORE_TIMEOUT);
-        if (isUnresponsive(id.servers().getFirst())) return false;
+                timeout);
         CompletableFuture<PeerOutcome> outcome = new CompletableFuture<>();
         peers.send(request, outcome::complete);
+        String description = "upload of " + id.id() + " to " + request.peer();
         try {
-            return switch (outcome.get()) {
-                case PeerOutcome.Responded response -> response.status() == CREATED;
-                case PeerOutcome.Failed failed -> {
-                    if (failed.kind() == PeerFailure.TIMEOUT) unresponsiveForWrites.add(request.peer());
-                    yield false;
+            switch (outcome.get()) {
+                case PeerOutcome.Responded response -> {
+                    if (response.status() == CREATED || response.status() == UNCHANGED) return;
+                    throw new KelpException(
+                            description + " returned " + response.status() + ": "
+                                    + response.text().strip(),
+                            response.status());
                 }
-            };
+                case PeerOutcome.Failed failed ->
+                    throw new KelpException(
+                            description + " failed: " + failed.reason(), new IOException(failed.reason()));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while uploading " + id.id());
+            throw new KelpException(description + " was interrupted", e);
         } catch (ExecutionException e) {
             throw new IllegalStateException("request outcome unexpectedly completed with an exception", e);
         }
-    }
-
-    /** Returns whether an upload to the server recently timed out. */
-    boolean isUnresponsive(Location server) {
-        return unresponsiveForWrites.contains(server.url());
     }
 
     /**
@@ -127,10 +130,10 @@ public final class PeerVolumes {
         if (length > MAX_READ_BYTES || needsMasterTokens) return Optional.empty();
         List<Location> servers = cluster.locate(id.volume());
         if (servers.isEmpty()) return Optional.empty();
-        String server = servers.getFirst().url();
+        String server = unresponsiveForReads.deprioritize(servers).getFirst().url();
         if (unresponsiveForReads.contains(server)) return Optional.empty();
         PeerRequest request = PeerRequest.of(HttpMethod.GET, server, "/" + id + "?readDeleted=true")
-                .withTimeout(READ_TIMEOUT)
+                .withTimeout(servers.size() > 1 ? REPLICATED_READ_TIMEOUT : READ_TIMEOUT)
                 .header("Range", "bytes=" + offset + "-" + (offset + length - 1));
         if (access.volumeReads().isSet()) {
             request = request.header(
@@ -141,8 +144,10 @@ public final class PeerVolumes {
             boolean isPart = response.status() == PARTIAL || (response.status() == OK && offset == 0);
             return isPart ? read(response, (int) length) : Optional.empty();
         } catch (PeerException e) {
-            if (e.kind() == PeerFailure.TIMEOUT) unresponsiveForReads.add(server);
-            return Optional.empty();
+            if (e.kind() != PeerFailure.TIMEOUT) return Optional.empty();
+            unresponsiveForReads.add(server);
+            // Ends once every replica has timed out.
+            return open(id, offset, length);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading " + id);

@@ -2,33 +2,37 @@ package dev.kelpfs.filesystem.data;
 
 import dev.kelpfs.chunks.ChunkStore;
 import dev.kelpfs.chunks.ClusterChunkStore;
-import dev.kelpfs.client.AssignedIds;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.client.UploadSteps;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Stores a filer's chunks. Each id is recorded in the filer's store before data is written under it, so orphaned data
  * is deleted even after a crash. An in-process volume server is called directly for the volumes it hosts. Otherwise the
- * volume's first server is tried, and the others only if that fails.
+ * data goes to the volume's first server. A write that fails or is overdue moves to another volume.
  *
  * <p>A chunk is synced on every replica before its id is returned. The exception is a chunk in relaxed mode whose only
  * replica is in this process, because its loss can be detected at startup ({@link UndoLog}).
  */
 public final class RecordedChunkStore implements ChunkStore {
     private static final Logger LOG = LoggerFactory.getLogger(RecordedChunkStore.class);
+
+    private static final Executor WRITE_THREADS =
+            write -> Thread.ofVirtual().name("kelp-chunk-write").start(write);
 
     private final ClusterChunkStore cluster;
     private final Optional<LocalVolumes> local;
@@ -62,42 +66,59 @@ public final class RecordedChunkStore implements ChunkStore {
                     "data of deleted bucket " + collection + " is still being removed; try again later");
         }
         Assignment reserved = leases.next(placement, chunk.bytes().length);
-        boolean isLocal = local.isPresent() && local.get().isAt(reserved.servers());
-        List<FileId> unused = new ArrayList<>();
-        unused.add(reserved.id());
-        try {
-            StoredForm synced = new StoredForm(chunk.bytes(), chunk.gzipped(), true);
-            boolean defersSync =
-                    isLocal && reserved.servers().size() == 1 && !chunk.synced() && metadata.allowsUnsyncedData();
-            boolean isStored =
-                    isLocal ? local.get().store(reserved, defersSync ? chunk : synced) : peers.store(reserved, synced);
-            if (isStored && defersSync) metadata.addUnsynced(reserved.id());
-            FileId stored = isStored
-                    ? reserved.id()
-                    : putElsewhere(synced, placement, reserved, id -> {
-                        record(id);
-                        unused.add(id);
-                    });
-            unused.remove(stored);
-            return stored;
-        } finally {
-            if (!unused.isEmpty()) {
-                // The writes failed, but some servers may have stored the data anyway.
-                leases.release(placement);
-                discard(unused);
+        return peers.client().put(reserved, chunk.bytes().length, new Upload(chunk, reserved), WRITE_THREADS);
+    }
+
+    /** The steps of storing one chunk. */
+    private final class Upload implements UploadSteps<FileId> {
+        private final StoredForm chunk;
+
+        /** The first id, which is already recorded. */
+        private final Assignment reserved;
+
+        Upload(StoredForm chunk, Assignment reserved) {
+            this.chunk = chunk;
+            this.reserved = reserved;
+        }
+
+        @Override
+        public Assignment assign() throws IOException {
+            // The other leased ids are on the volume that failed or is overdue.
+            leases.release(reserved.placement(), reserved.id().volume());
+            return peers.client().assign(reserved.placement(), 1);
+        }
+
+        @Override
+        public FileId store(Assignment id, Duration timeout) throws KelpException {
+            if (!id.equals(reserved)) record(id.id());
+            try {
+                boolean isLocal = local.isPresent() && local.get().isAt(id.servers());
+                boolean defersSync =
+                        isLocal && id.servers().size() == 1 && !chunk.synced() && metadata.allowsUnsyncedData();
+                StoredForm form = defersSync ? chunk : new StoredForm(chunk.bytes(), chunk.gzipped(), true);
+                if (isLocal) local.get().store(id, form);
+                else peers.store(id, form, timeout);
+                if (defersSync) addUnsynced(id.id());
+                return id.id();
+            } catch (KelpException e) {
+                // The client discards all other failed writes. This one stored nothing, but its id is recorded.
+                if (e.isFinal()) discard(id);
+                throw e;
             }
+        }
+
+        @Override
+        public void discard(Assignment id) {
+            RecordedChunkStore.this.discard(List.of(id.id()));
         }
     }
 
-    /**
-     * Retries a failed write through the client library. The reserved id is tried once more, unless its server is
-     * unresponsive, in which case a new id is assigned.
-     */
-    private FileId putElsewhere(StoredForm chunk, Placement placement, Assignment reserved, AssignedIds ids)
-            throws IOException {
-        return peers.isUnresponsive(reserved.servers().getFirst())
-                ? cluster.put(chunk, placement, ids)
-                : cluster.put(chunk, reserved, ids);
+    private void addUnsynced(FileId id) throws KelpException {
+        try {
+            metadata.addUnsynced(id);
+        } catch (IOException e) {
+            throw new KelpException("failed to sync chunk " + id + ": " + e.getMessage(), e);
+        }
     }
 
     private void record(FileId id) throws KelpException {
