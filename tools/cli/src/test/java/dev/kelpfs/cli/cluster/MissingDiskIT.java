@@ -118,7 +118,7 @@ class MissingDiskIT {
                 @Override
                 public void write(ByteBuffer[] sources, long offset) throws IOException {
                     if (path.startsWith(full)) {
-                        rejected.incrementAndGet();
+                        if (path.toString().endsWith(".dat")) rejected.incrementAndGet();
                         throw new DiskFullException(path);
                     }
                     super.write(sources, offset);
