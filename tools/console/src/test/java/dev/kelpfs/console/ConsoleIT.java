@@ -35,9 +35,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -209,6 +212,23 @@ class ConsoleIT {
                     .doesNotContain("https://a.example");
             assertThat(browser.send("bucket-cors", form).statusCode()).isEqualTo(409);
             assertThat(browser.open("bucket?name=pages").body()).contains("https://b.example");
+        }
+    }
+
+    @Test
+    void keepsRulesThatAreAddedConcurrently() throws Exception {
+        try (Browser browser = loggedIn(cluster.firstKey)) {
+            browser.send("bucket-create", "name", "raced");
+            List<String> sites = IntStream.range(0, 6)
+                    .mapToObj(i -> "https://site" + i + ".example")
+                    .toList();
+            try (ExecutorService threads = Executors.newCachedThreadPool()) {
+                for (String site : sites) {
+                    threads.submit(
+                            () -> browser.send("bucket-cors", "bucket", "raced", "origins", site, "access", "read"));
+                }
+            }
+            assertThat(browser.open("bucket?name=raced").body()).contains(sites);
         }
     }
 

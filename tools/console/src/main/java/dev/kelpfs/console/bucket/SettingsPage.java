@@ -8,6 +8,7 @@ import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
@@ -24,6 +25,8 @@ import software.amazon.awssdk.services.s3.model.ObjectLockConfiguration;
 public final class SettingsPage {
     private static final String ALL_USERS = "http://acs.amazonaws.com/groups/global/AllUsers";
     private static final long MIB = 1 << 20;
+    /** Parent of the paths that serve as locks. Nothing is stored there. */
+    private static final EntryPath RULE_LOCKS = EntryPath.parse("/.bucket-rule-locks");
 
     private final UserStorage storage;
     private final BucketPages.BucketStats stats;
@@ -62,9 +65,20 @@ public final class SettingsPage {
                 Page.of("bucket-quota", "", Permission.CONFIGURE, this::quota),
                 Page.of("bucket-owner", "", Permission.CONFIGURE, this::owner),
                 Page.of("bucket-policy", "", this::policy),
-                Page.of("bucket-lifecycle", "", expiry::change),
-                Page.of("bucket-cors", "", cors::change),
-                Page.of("bucket-events", "", notifications::change));
+                Page.of("bucket-lifecycle", "", exclusive(expiry::change)),
+                Page.of("bucket-cors", "", exclusive(cors::change)),
+                Page.of("bucket-events", "", exclusive(notifications::change)));
+    }
+
+    /**
+     * Serializes a handler with all other rule changes for the same bucket, on all consoles. The S3 API can only replace a whole list of rules, so concurrent changes would overwrite each other.
+     */
+    private Page.Handler exclusive(Page.Handler handler) {
+        return context -> {
+            EntryPath lock = RULE_LOCKS.child(
+                    Integer.toHexString(context.required("bucket").hashCode()));
+            return permissions.files().change(List.of(lock), _ -> handler.handle(context));
+        };
     }
 
     private Response show(PageContext context) throws IOException {
