@@ -1,12 +1,12 @@
 package dev.kelpfs.sync.remote;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.remote.RemoteStorages;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.remote.RemoteConf;
@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** A filer's mounts and remote storages, re-read on every call. Thread-safe. */
 final class Mounts implements AutoCloseable {
@@ -58,11 +59,11 @@ final class Mounts implements AutoCloseable {
                         .putLong(origin.changeNanos)
                         .putLong(origin.createdSeconds)
                         .flip()));
-        write(mapping().toBuilder().putMappings(directory, location).build(), now);
+        change(mapping -> mapping.putMappings(directory, location), now);
     }
 
     void unmount(String directory, Instant now) throws IOException {
-        write(mapping().toBuilder().removeMappings(directory).build(), now);
+        change(mapping -> mapping.removeMappings(directory), now);
         filer.putValue(originKey(directory), ByteString.EMPTY);
     }
 
@@ -78,19 +79,25 @@ final class Mounts implements AutoCloseable {
         return ByteString.copyFromUtf8("remote.mounted." + directory);
     }
 
-    private void write(RemoteStorageMapping mapping, Instant now) throws IOException {
+    private void change(UnaryOperator<RemoteStorageMapping.Builder> change, Instant now) throws IOException {
         long seconds = now.getEpochSecond();
-        filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(RemoteMounts.DIRECTORY)
-                .setEntry(Entry.newBuilder()
-                        .setName(RemoteMounts.MAPPING)
-                        .setContent(mapping.toByteString())
-                        .setAttributes(FuseAttributes.newBuilder()
-                                .setFileMode(MODE)
-                                .setMtime(seconds)
-                                .setCrtime(seconds)
-                                .setFileSize(mapping.getSerializedSize())))
-                .build());
+        String path = RemoteMounts.DIRECTORY + "/" + RemoteMounts.MAPPING;
+        new EntryEdits(filer).apply(path, entries -> {
+            // The lookup waits for the lock, so an ordinary read then returns the content that this change replaces.
+            entries.find(path);
+            RemoteStorageMapping mapping = change.apply(mapping().toBuilder()).build();
+            entries.put(
+                    path,
+                    Entry.newBuilder()
+                            .setContent(mapping.toByteString())
+                            .setAttributes(FuseAttributes.newBuilder()
+                                    .setFileMode(MODE)
+                                    .setMtime(seconds)
+                                    .setCrtime(seconds)
+                                    .setFileSize(mapping.getSerializedSize()))
+                            .build());
+            return mapping;
+        });
     }
 
     /**

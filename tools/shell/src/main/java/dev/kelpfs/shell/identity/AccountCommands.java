@@ -70,13 +70,20 @@ public final class AccountCommands {
     }
 
     private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
-        IdentityFiles files = UserCommands.files(run);
         String id = run.flags().text("id").isEmpty()
                 ? randomAccountId(run.session().random())
                 : run.flags().text("id");
-        String root = root(id);
         if (id.equals(Principal.DEFAULT_ACCOUNT))
             throw new CommandException(id + " is reserved for the default account; choose a different ID");
+        Credential key = AccessKeyGenerator.of(run);
+        IdentityChanges.apply(run, files -> create(run, files, id, key));
+        run.json(Map.of("account", id, "accessKey", key.getAccessKey()));
+        run.err().println("secret key: " + key.getSecretKey());
+    }
+
+    private static void create(CommandRun run, IdentityChanges files, String id, Credential key)
+            throws CommandException, IOException {
+        String root = root(id);
         if (files.text(IdentityFiles.USERS, root).isPresent())
             throw new CommandException("account " + id + " already exists");
         for (String user : files.names(IdentityFiles.USERS)) {
@@ -85,7 +92,6 @@ public final class AccountCommands {
             throw new CommandException(
                     "account ID " + id + " is already used by user " + user + "; choose a different ID");
         }
-        Credential key = AccessKeyGenerator.of(run);
         UserCommands.requireUnusedKey(files, key.getAccessKey(), "");
         String name = run.flags().text("name");
         files.write(
@@ -99,8 +105,6 @@ public final class AccountCommands {
                                 .setDisplayName(name.isEmpty() ? id : name)
                                 .setEmailAddress(run.flags().text("email")))
                         .build());
-        run.json(Map.of("account", id, "accessKey", key.getAccessKey()));
-        run.err().println("secret key: " + key.getSecretKey());
     }
 
     private static String randomAccountId(RandomGenerator random) {
@@ -132,7 +136,18 @@ public final class AccountCommands {
     private static void delete(CommandRun run) throws CommandException, ServerCallException, IOException {
         String id = run.required("id");
         String root = root(id);
-        IdentityFiles files = UserCommands.files(run);
+        FilerClient filer = run.session().filer().client();
+        // Scan the buckets before taking the lock, because there may be many.
+        List<String> buckets = buckets(filer, id);
+        IdentityChanges.apply(run, files -> {
+            requireEmpty(files, filer, id, buckets);
+            files.delete(IdentityFiles.USERS, root);
+        });
+    }
+
+    private static void requireEmpty(IdentityFiles files, FilerClient filer, String id, List<String> buckets)
+            throws CommandException, IOException {
+        String root = root(id);
         UserCommands.required(files, root);
         for (String kind :
                 List.of(IdentityFiles.USERS, IdentityFiles.GROUPS, "roles", IdentityFiles.POLICIES, "oidc-providers")) {
@@ -142,15 +157,14 @@ public final class AccountCommands {
             if (!remaining.isEmpty())
                 throw new CommandException("the account still has " + kind + ": " + String.join(", ", remaining));
         }
-        List<String> buckets = buckets(run.session().filer().client(), id);
+
         if (!buckets.isEmpty())
             throw new CommandException("the account still has buckets: " + String.join(", ", buckets));
         // Reject if topics remain: a future account with the same ID would inherit them.
-        List<Entry> topics = run.session().filer().client().list("/etc/s3/topics", "", id + ":", 1);
+        List<Entry> topics = filer.list("/etc/s3/topics", "", id + ":", 1);
         if (!topics.isEmpty())
             throw new CommandException("the account still has topics, including "
                     + topics.getFirst().getName());
-        files.delete(IdentityFiles.USERS, root);
     }
 
     private static List<String> buckets(FilerClient filer, String id) throws IOException {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** The {@code s3.configure} command. */
@@ -85,29 +86,40 @@ public final class ConfigureCommand implements ShellCommand {
                 run.out().println(text(UserCommands.required(files, userName)));
             return;
         }
+        Optional<Identity> user = flags.isOn("apply")
+                ? IdentityChanges.compute(run, changes -> save(changes, name, flags))
+                : configured(files, name, flags);
+        if (user.isPresent()) run.out().println(text(user.get()));
+        if (!flags.isOn("apply")) run.err().println("dry run: no changes saved; use -apply to save them");
+    }
+
+    private static Optional<Identity> save(IdentityChanges files, String name, FlagValues flags)
+            throws CommandException, IOException {
+        Optional<Identity> user = configured(files, name, flags);
+        if (user.isPresent()) files.write(IdentityFiles.USERS, name, user.get());
+        else UserCommands.delete(files, name);
+        return user;
+    }
+
+    /** Returns the user with the flags applied, or empty if they delete the user. */
+    private static Optional<Identity> configured(IdentityFiles files, String name, FlagValues flags)
+            throws CommandException, IOException {
         Identity.Builder user = Identity.newBuilder();
         boolean exists = files.read(IdentityFiles.USERS, name, user);
         user.setName(name);
         boolean targetsWholeUser = List.of("actions", "buckets", "access_key", "policies").stream()
                 .allMatch(flag -> flags.text(flag).isEmpty());
         if (flags.isOn("delete") && !exists) throw new CommandException("user " + name + " not found");
-        if (flags.isOn("delete") && targetsWholeUser) {
-            if (flags.isOn("apply")) UserCommands.delete(files, name);
-        } else {
-            if (!flags.text("buckets").isEmpty() && flags.text("actions").isEmpty()) {
-                throw new CommandException("-buckets requires -actions");
-            }
-            Identity before = user.build();
-            if (flags.isOn("delete")) remove(user, flags);
-            else add(files, user, flags);
-            if (flags.isOn("delete") && user.build().equals(before))
-                throw new CommandException(name + " has none of the given actions, keys or policies");
-            if (flags.isOn("apply")) {
-                files.write(IdentityFiles.USERS, name, user.build());
-            }
-            run.out().println(text(user.build()));
+        if (flags.isOn("delete") && targetsWholeUser) return Optional.empty();
+        if (!flags.text("buckets").isEmpty() && flags.text("actions").isEmpty()) {
+            throw new CommandException("-buckets requires -actions");
         }
-        if (!flags.isOn("apply")) run.err().println("dry run: no changes saved; use -apply to save them");
+        Identity before = user.build();
+        if (flags.isOn("delete")) remove(user, flags);
+        else add(files, user, flags);
+        if (flags.isOn("delete") && user.build().equals(before))
+            throw new CommandException(name + " has none of the given actions, keys or policies");
+        return Optional.of(user.build());
     }
 
     private static void add(IdentityFiles files, Identity.Builder user, FlagValues flags)

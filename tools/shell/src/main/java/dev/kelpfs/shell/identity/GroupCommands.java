@@ -39,7 +39,7 @@ public final class GroupCommands {
                         "create a group",
                         "Creates a group. Members inherit the group's policies.",
                         List.of(NAME, Flag.text("policies", "", "policy names, e.g. a,b")),
-                        GroupCommands::create),
+                        run -> IdentityChanges.apply(run, files -> create(run, files))),
                 new SimpleCommand(
                         "s3.group.list",
                         "list groups",
@@ -56,32 +56,25 @@ public final class GroupCommands {
                         run -> run.out()
                                 .println(JsonFormat.printer()
                                         .preservingProtoFieldNames()
-                                        .print(group(run, "name")))),
+                                        .print(group(UserCommands.files(run), run.required("name"))))),
                 new SimpleCommand(
                         "s3.group.delete",
                         "delete a group",
                         "Deletes a group. The group must have no members.",
                         List.of(NAME),
-                        run -> {
-                            Group group = group(run, "name");
-                            if (group.getMembersCount() > 0) {
-                                throw new CommandException("the group still has members: "
-                                        + String.join(", ", group.getMembersList()) + "; remove them first");
-                            }
-                            UserCommands.files(run).delete(IdentityFiles.GROUPS, group.getName());
-                        }),
+                        run -> IdentityChanges.apply(run, files -> delete(run, files))),
                 new SimpleCommand(
                         "s3.group.add-user",
                         "add a user to a group",
                         "Example: s3.group.add-user -group=readers -user=anna",
                         List.of(GROUP, USER),
-                        GroupCommands::addUser),
+                        run -> IdentityChanges.apply(run, files -> addUser(run, files))),
                 new SimpleCommand(
                         "s3.group.remove-user",
                         "remove a user from a group",
                         "Example: s3.group.remove-user -group=readers -user=anna",
                         List.of(GROUP, USER),
-                        GroupCommands::removeUser),
+                        run -> IdentityChanges.apply(run, files -> removeUser(run, files))),
                 new SimpleCommand(
                         "s3.serviceaccount.create",
                         "create a service account for a user",
@@ -117,7 +110,8 @@ public final class GroupCommands {
                         "delete a service account",
                         "Deletes a service account and revokes its access key.",
                         List.of(ID),
-                        run -> UserCommands.files(run).delete(IdentityFiles.SERVICE_ACCOUNTS, run.required("id"))),
+                        run -> IdentityChanges.apply(
+                                run, files -> files.delete(IdentityFiles.SERVICE_ACCOUNTS, run.required("id")))),
                 new SimpleCommand(
                         "s3.iam.export",
                         "export all users, groups and policies to a file",
@@ -149,14 +143,22 @@ public final class GroupCommands {
                         }));
     }
 
-    private static Group group(CommandRun run, String flag) throws CommandException, ServerCallException, IOException {
+    private static Group group(IdentityFiles files, String name) throws CommandException, IOException {
         Group.Builder group = Group.newBuilder();
-        if (UserCommands.files(run).read(IdentityFiles.GROUPS, run.required(flag), group)) return group.build();
-        throw new CommandException("group " + run.required(flag) + " not found");
+        if (files.read(IdentityFiles.GROUPS, name, group)) return group.build();
+        throw new CommandException("group " + name + " not found");
     }
 
-    private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
-        IdentityFiles files = UserCommands.files(run);
+    private static void delete(CommandRun run, IdentityChanges files) throws CommandException, IOException {
+        Group group = group(files, run.required("name"));
+        if (group.getMembersCount() > 0) {
+            throw new CommandException("the group still has members: " + String.join(", ", group.getMembersList())
+                    + "; remove them first");
+        }
+        files.delete(IdentityFiles.GROUPS, group.getName());
+    }
+
+    private static void create(CommandRun run, IdentityChanges files) throws CommandException, IOException {
         String name = run.required("name");
         if (files.text(IdentityFiles.GROUPS, name).isPresent())
             throw new CommandException("group " + name + " already exists");
@@ -173,10 +175,9 @@ public final class GroupCommands {
                 Group.newBuilder().setName(name).addAllPolicyNames(policies).build());
     }
 
-    private static void addUser(CommandRun run) throws CommandException, ServerCallException, IOException {
-        IdentityFiles files = UserCommands.files(run);
+    private static void addUser(CommandRun run, IdentityChanges files) throws CommandException, IOException {
         String user = UserCommands.required(files, run.required("user")).getName();
-        Group group = group(run, "group");
+        Group group = group(files, run.required("group"));
         if (!group.getMembersList().contains(user)) {
             files.write(
                     IdentityFiles.GROUPS,
@@ -185,26 +186,30 @@ public final class GroupCommands {
         }
     }
 
-    private static void removeUser(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Group group = group(run, "group");
+    private static void removeUser(CommandRun run, IdentityChanges files) throws CommandException, IOException {
+        Group group = group(files, run.required("group"));
         String user = run.required("user");
         List<String> remaining = group.getMembersList().stream()
                 .filter(member -> !member.equals(user))
                 .toList();
         if (remaining.size() == group.getMembersCount())
             throw new CommandException(user + " is not a member of group " + group.getName());
-        UserCommands.files(run)
-                .write(
-                        IdentityFiles.GROUPS,
-                        group.getName(),
-                        group.toBuilder()
-                                .clearMembers()
-                                .addAllMembers(remaining)
-                                .build());
+        files.write(
+                IdentityFiles.GROUPS,
+                group.getName(),
+                group.toBuilder().clearMembers().addAllMembers(remaining).build());
     }
 
     private static void createAccount(CommandRun run) throws CommandException, ServerCallException, IOException {
-        IdentityFiles files = UserCommands.files(run);
+        Credential key = AccessKeyGenerator.random(run.session().random());
+        String id = "sa-" + key.getAccessKey();
+        IdentityChanges.apply(run, files -> createAccount(run, files, id, key));
+        run.json(Map.of("id", id, "accessKey", key.getAccessKey()));
+        run.err().println("secret key: " + key.getSecretKey());
+    }
+
+    private static void createAccount(CommandRun run, IdentityChanges files, String id, Credential key)
+            throws CommandException, IOException {
         Identity user = UserCommands.required(files, run.required("user"));
         List<String> actions = Arrays.stream(run.flags().text("actions").split(","))
                 .filter(item -> !item.isBlank())
@@ -220,8 +225,6 @@ public final class GroupCommands {
         }
         long now = run.session().clock().instant().getEpochSecond();
         long seconds = run.flags().duration("expiry").toSeconds();
-        Credential key = AccessKeyGenerator.random(run.session().random());
-        String id = "sa-" + key.getAccessKey();
         files.write(
                 IdentityFiles.SERVICE_ACCOUNTS,
                 id,
@@ -234,8 +237,6 @@ public final class GroupCommands {
                         .setExpiration(seconds == 0 ? 0 : now + seconds)
                         .setCreatedAt(now)
                         .build());
-        run.json(Map.of("id", id, "accessKey", key.getAccessKey()));
-        run.err().println("secret key: " + key.getSecretKey());
     }
 
     private static void showAccount(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -283,36 +284,39 @@ public final class GroupCommands {
             run.err().println("dry run: no changes saved; use -apply to replace the current configuration");
             return;
         }
-        IdentityFiles files = UserCommands.files(run);
-        // Write the new records first, so that there is no moment when all users are locked out.
+        // Write the new records first, so that there is no moment when all users are locked out. Each record has its
+        // own
+        // transaction, because some metadata stores limit the size of one.
         for (Policy each : all.getPoliciesList())
-            files.write(IdentityFiles.POLICIES, each.getName(), each.getContent());
-        for (Identity each : all.getIdentitiesList()) files.write(IdentityFiles.USERS, each.getName(), each);
-        for (Group each : all.getGroupsList()) files.write(IdentityFiles.GROUPS, each.getName(), each);
+            IdentityChanges.apply(run, files -> files.write(IdentityFiles.POLICIES, each.getName(), each.getContent()));
+        for (Identity each : all.getIdentitiesList())
+            IdentityChanges.apply(run, files -> files.write(IdentityFiles.USERS, each.getName(), each));
+        for (Group each : all.getGroupsList())
+            IdentityChanges.apply(run, files -> files.write(IdentityFiles.GROUPS, each.getName(), each));
         for (ServiceAccount each : all.getServiceAccountsList())
-            files.write(IdentityFiles.SERVICE_ACCOUNTS, each.getId(), each);
+            IdentityChanges.apply(run, files -> files.write(IdentityFiles.SERVICE_ACCOUNTS, each.getId(), each));
         removeOthers(
-                files,
+                run,
                 IdentityFiles.USERS,
                 all.getIdentitiesList().stream().map(Identity::getName).toList());
         removeOthers(
-                files,
+                run,
                 IdentityFiles.GROUPS,
                 all.getGroupsList().stream().map(Group::getName).toList());
         removeOthers(
-                files,
+                run,
                 IdentityFiles.SERVICE_ACCOUNTS,
                 all.getServiceAccountsList().stream().map(ServiceAccount::getId).toList());
         removeOthers(
-                files,
+                run,
                 IdentityFiles.POLICIES,
                 all.getPoliciesList().stream().map(Policy::getName).toList());
     }
 
-    private static void removeOthers(IdentityFiles files, String kind, List<String> kept)
-            throws CommandException, IOException {
-        for (String name : files.names(kind)) {
-            if (!kept.contains(name)) files.delete(kind, name);
+    private static void removeOthers(CommandRun run, String kind, List<String> kept)
+            throws CommandException, ServerCallException, IOException {
+        for (String name : UserCommands.files(run).names(kind)) {
+            if (!kept.contains(name)) IdentityChanges.apply(run, files -> files.delete(kind, name));
         }
     }
 }

@@ -1,51 +1,43 @@
 package dev.kelpfs.shell.identity;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.shell.command.CommandException;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
-import dev.kelpfs.wire.iam.Identity;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads and writes the IAM records under a filer's {@code /etc/iam}, stored as one JSON file per record. Gateways
+ * Reads the IAM records under a filer's {@code /etc/iam}, stored as one JSON file per record. Gateways
  * reload the records when they change.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
-final class IdentityFiles {
+sealed class IdentityFiles permits IdentityChanges {
+    static final String ROOT = "/etc/iam";
     static final String USERS = "identities";
     static final String POLICIES = "policies";
     static final String GROUPS = "groups";
     static final String SERVICE_ACCOUNTS = "service_accounts";
     private static final String SUFFIX = ".json";
-    private static final int FILE_MODE = 0600;
+
     private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
-    private final InstantSource clock;
 
-    IdentityFiles(FilerClient filer, InstantSource clock) {
+    IdentityFiles(FilerClient filer) {
         this.filer = filer;
-        this.clock = clock;
     }
 
     private static String directory(String kind) {
-        return "/etc/iam/" + kind;
+        return ROOT + "/" + kind;
     }
 
     /** Returns the sorted names of all records of one kind. */
@@ -64,7 +56,7 @@ final class IdentityFiles {
     }
 
     Optional<String> text(String kind, String name) throws CommandException, IOException {
-        Optional<Entry> file = filer.find(directory(kind) + "/" + checked(name) + SUFFIX);
+        Optional<Entry> file = find(path(kind, name));
         if (file.isEmpty()) return Optional.empty();
         try (InputStream in = filer.data().open(file.get())) {
             return Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
@@ -87,57 +79,12 @@ final class IdentityFiles {
         }
     }
 
-    void write(String kind, String name, Message record) throws CommandException, IOException {
-        if (record instanceof Identity user) checkAccountIdAvailable(name, user);
-        write(kind, name, JsonFormat.printer().preservingProtoFieldNames().print(record));
+    Optional<Entry> find(String path) throws IOException {
+        return filer.find(path);
     }
 
-    void write(String kind, String name, String text) throws CommandException, IOException {
-        long now = clock.instant().getEpochSecond();
-        ByteString content = ByteString.copyFromUtf8(text);
-        // Preserve the attributes that only the IAM API sets, such as the id.
-        Optional<Entry> old = filer.find(directory(kind) + "/" + checked(name) + SUFFIX);
-        long created = old.map(entry -> entry.getAttributes().getCrtime()).orElse(now);
-        filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(directory(kind))
-                .setEntry(Entry.newBuilder()
-                        .setName(checked(name) + SUFFIX)
-                        .setContent(content)
-                        .putAllExtended(old.map(Entry::getExtendedMap).orElse(Map.of()))
-                        .setAttributes(FuseAttributes.newBuilder()
-                                .setMtime(now)
-                                .setCrtime(created)
-                                .setFileMode(FILE_MODE)
-                                .setMime("application/json")
-                                .setFileSize(content.size())))
-                .build());
-    }
-
-    /**
-     * Rejects a user in the default account whose account ID is already used by a separate account. Gateways would
-     * reject such a user as well.
-     */
-    private void checkAccountIdAvailable(String name, Identity user) throws CommandException, IOException {
-        String account =
-                user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
-        if (!AccountName.isNumber(account) || !AccountName.of(name).account().isEmpty()) return;
-        if (text(USERS, new AccountName(account, AccountName.ROOT).stored()).isEmpty()) return;
-        throw new CommandException("account " + account
-                + " has a root user, which manages its users; choose a different name or account ID");
-    }
-
-    /**
-     * Deletes a record.
-     *
-     * @throws CommandException if the record does not exist
-     */
-    void delete(String kind, String name) throws CommandException, IOException {
-        boolean existed = filer.delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(directory(kind))
-                .setName(checked(name) + SUFFIX)
-                .setIsDeleteData(true)
-                .build());
-        if (!existed) throw new CommandException(name + " not found in " + kind.replace('_', ' '));
+    static String path(String kind, String name) throws CommandException {
+        return directory(kind) + "/" + checked(name) + SUFFIX;
     }
 
     private static String checked(String name) throws CommandException {

@@ -59,7 +59,7 @@ public final class PolicyCommands {
                         "detach a policy from a user",
                         "Example: s3.policy.detach -policy=readers -user=anna",
                         List.of(POLICY, USER),
-                        run -> UserCommands.change(run, "user", user -> detach(user, run.required("policy")))),
+                        run -> UserCommands.change(run, "user", (_, user) -> detach(user, run.required("policy")))),
                 new SimpleCommand(
                         "s3.user.provision",
                         "create a user with access to one bucket",
@@ -99,7 +99,7 @@ public final class PolicyCommands {
                         run -> run.out()
                                 .println(String.join(
                                         ",",
-                                        anonymous(run).getActionsList().stream()
+                                        anonymous(UserCommands.files(run)).getActionsList().stream()
                                                 .filter(action -> isFor(
                                                         action, run.flags().text("bucket")))
                                                 .toList()))),
@@ -108,7 +108,9 @@ public final class PolicyCommands {
                         "list anonymous access for all buckets",
                         "Lists all permissions of unauthenticated requests.",
                         List.of(),
-                        run -> anonymous(run).getActionsList().forEach(run.out()::println)));
+                        run -> anonymous(UserCommands.files(run))
+                                .getActionsList()
+                                .forEach(run.out()::println)));
     }
 
     private static void policy(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -119,23 +121,28 @@ public final class PolicyCommands {
         }
         String name = run.required("name");
         if (run.flags().isOn("put")) {
-            put(files, name, PrivateFile.read(LocalPath.of(run.required("file"))));
+            String document = PrivateFile.read(LocalPath.of(run.required("file")));
+            IdentityChanges.apply(run, changes -> put(changes, name, document));
         } else if (run.flags().isOn("get")) {
             run.out()
                     .println(files.text(IdentityFiles.POLICIES, name)
                             .orElseThrow(() -> new CommandException("policy " + name + " not found")));
         } else if (run.flags().isOn("delete")) {
-            List<String> users = holders(files, name);
-            if (!users.isEmpty())
-                throw new CommandException(
-                        "policy " + name + " is attached to " + String.join(", ", users) + "; detach it first");
-            files.delete(IdentityFiles.POLICIES, name);
+            IdentityChanges.apply(run, changes -> delete(changes, name));
         } else {
             throw new CommandException("one of -put, -get, -list or -delete is required");
         }
     }
 
-    private static void put(IdentityFiles files, String name, String document) throws CommandException, IOException {
+    private static void delete(IdentityChanges files, String name) throws CommandException, IOException {
+        List<String> users = holders(files, name);
+        if (!users.isEmpty())
+            throw new CommandException(
+                    "policy " + name + " is attached to " + String.join(", ", users) + "; detach it first");
+        files.delete(IdentityFiles.POLICIES, name);
+    }
+
+    private static void put(IdentityChanges files, String name, String document) throws CommandException, IOException {
         try {
             Policy.ofIdentity(document);
         } catch (IllegalArgumentException e) {
@@ -160,9 +167,9 @@ public final class PolicyCommands {
 
     private static void attach(CommandRun run) throws CommandException, ServerCallException, IOException {
         String policy = run.required("policy");
-        if (UserCommands.files(run).text(IdentityFiles.POLICIES, policy).isEmpty())
-            throw new CommandException("policy " + policy + " not found");
-        UserCommands.change(run, "user", user -> {
+        UserCommands.change(run, "user", (files, user) -> {
+            if (files.text(IdentityFiles.POLICIES, policy).isEmpty())
+                throw new CommandException("policy " + policy + " not found");
             if (!user.getPolicyNamesList().contains(policy)) user.addPolicyNames(policy);
         });
     }
@@ -177,38 +184,40 @@ public final class PolicyCommands {
     }
 
     private static void provision(CommandRun run) throws CommandException, ServerCallException, IOException {
-        IdentityFiles files = UserCommands.files(run);
         String name = run.required("name");
         String bucket = run.required("bucket");
         String actions = ROLES.get(run.flags().text("role"));
         if (actions == null)
             throw new CommandException("-role must be readonly, readwrite or admin, got "
                     + run.flags().text("role"));
-        if (files.text(IdentityFiles.USERS, name).isPresent())
-            throw new CommandException("user " + name + " already exists");
         var key = AccessKeyGenerator.of(run);
-        UserCommands.requireUnusedKey(files, key.getAccessKey(), "");
         String policy = name + "-" + bucket;
-        put(
-                files,
-                policy,
-                "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Allow\", \"Action\": [" + actions
-                        + "], \"Resource\": [\"arn:aws:s3:::" + bucket + "\", \"arn:aws:s3:::" + bucket + "/*\"]}]}");
-        files.write(
-                IdentityFiles.USERS,
-                name,
-                Identity.newBuilder()
-                        .setName(name)
-                        .addCredentials(key)
-                        .addPolicyNames(policy)
-                        .build());
+        IdentityChanges.apply(run, files -> {
+            if (files.text(IdentityFiles.USERS, name).isPresent())
+                throw new CommandException("user " + name + " already exists");
+            UserCommands.requireUnusedKey(files, key.getAccessKey(), "");
+            put(
+                    files,
+                    policy,
+                    "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Allow\", \"Action\": [" + actions
+                            + "], \"Resource\": [\"arn:aws:s3:::" + bucket + "\", \"arn:aws:s3:::" + bucket
+                            + "/*\"]}]}");
+            files.write(
+                    IdentityFiles.USERS,
+                    name,
+                    Identity.newBuilder()
+                            .setName(name)
+                            .addCredentials(key)
+                            .addPolicyNames(policy)
+                            .build());
+        });
         run.json(Map.of("name", name, "accessKey", key.getAccessKey(), "policy", policy));
         run.err().println("secret key: " + key.getSecretKey());
     }
 
-    private static Identity anonymous(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static Identity anonymous(IdentityFiles files) throws CommandException, IOException {
         Identity.Builder user = Identity.newBuilder().setName(ANONYMOUS);
-        UserCommands.files(run).read(IdentityFiles.USERS, ANONYMOUS, user);
+        files.read(IdentityFiles.USERS, ANONYMOUS, user);
         return user.build();
     }
 
@@ -217,9 +226,12 @@ public final class PolicyCommands {
     }
 
     private static void setAnonymous(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Identity.Builder user = anonymous(run).toBuilder();
-        setAccess(user, bucket(run), run.required("access"), List.of("Read", "Write", "List", "Tagging"));
-        UserCommands.files(run).write(IdentityFiles.USERS, ANONYMOUS, user.build());
+        String bucket = bucket(run);
+        IdentityChanges.apply(run, files -> {
+            Identity.Builder user = anonymous(files).toBuilder();
+            setAccess(user, bucket, run.required("access"), List.of("Read", "Write", "List", "Tagging"));
+            files.write(IdentityFiles.USERS, ANONYMOUS, user.build());
+        });
     }
 
     private static String bucket(CommandRun run) throws CommandException, ServerCallException, IOException {
@@ -237,7 +249,7 @@ public final class PolicyCommands {
                 : UserCommands.change(
                         run,
                         "user",
-                        changed -> setAccess(
+                        (_, changed) -> setAccess(
                                 changed, bucket, access, List.of("Read", "Write", "List", "Tagging", "Admin")));
         run.out()
                 .println(String.join(

@@ -53,13 +53,13 @@ public final class UserCommands {
                         "enable a user",
                         "Re-enables a disabled user and its access keys.",
                         List.of(NAME),
-                        run -> change(run, "name", user -> user.setDisabled(false))),
+                        run -> change(run, "name", (_, user) -> user.setDisabled(false))),
                 new SimpleCommand(
                         "s3.user.disable",
                         "disable a user",
                         "Denies all of a user's access keys until the user is re-enabled with s3.user.enable.",
                         List.of(NAME),
-                        run -> change(run, "name", user -> user.setDisabled(true))),
+                        run -> change(run, "name", (_, user) -> user.setDisabled(true))),
                 new SimpleCommand(
                         "s3.user.delete",
                         "delete a user",
@@ -101,7 +101,7 @@ public final class UserCommands {
     }
 
     static IdentityFiles files(CommandRun run) throws ServerCallException {
-        return new IdentityFiles(run.session().filer().client(), run.session().clock());
+        return new IdentityFiles(run.session().filer().client());
     }
 
     static Identity required(IdentityFiles files, String name) throws CommandException, IOException {
@@ -128,16 +128,18 @@ public final class UserCommands {
     /** An update to a user. */
     @FunctionalInterface
     interface Change {
-        void apply(Identity.Builder user) throws CommandException;
+        void apply(IdentityFiles files, Identity.Builder user) throws CommandException, IOException;
     }
 
     static Identity change(CommandRun run, String flag, Change change)
             throws CommandException, ServerCallException, IOException {
-        IdentityFiles files = files(run);
-        Identity.Builder user = required(files, run.required(flag)).toBuilder();
-        change.apply(user);
-        files.write(IdentityFiles.USERS, user.getName(), user.build());
-        return user.build();
+        String name = run.required(flag);
+        return IdentityChanges.compute(run, files -> {
+            Identity.Builder user = required(files, name).toBuilder();
+            change.apply(files, user);
+            files.write(IdentityFiles.USERS, user.getName(), user.build());
+            return user.build();
+        });
     }
 
     /** Returns a user's fields for output, without secrets. */
@@ -175,16 +177,17 @@ public final class UserCommands {
     }
 
     private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
-        IdentityFiles files = files(run);
         String name = run.required("name");
-        if (files.text(IdentityFiles.USERS, name).isPresent())
-            throw new CommandException("user " + name + " already exists");
         Credential key = AccessKeyGenerator.of(run);
-        requireUnusedKey(files, key.getAccessKey(), "");
-        files.write(
-                IdentityFiles.USERS,
-                name,
-                Identity.newBuilder().setName(name).addCredentials(key).build());
+        IdentityChanges.apply(run, files -> {
+            if (files.text(IdentityFiles.USERS, name).isPresent())
+                throw new CommandException("user " + name + " already exists");
+            requireUnusedKey(files, key.getAccessKey(), "");
+            files.write(
+                    IdentityFiles.USERS,
+                    name,
+                    Identity.newBuilder().setName(name).addCredentials(key).build());
+        });
         print(run, name, key);
     }
 
@@ -201,14 +204,14 @@ public final class UserCommands {
     }
 
     private static void delete(CommandRun run) throws CommandException, ServerCallException, IOException {
-        delete(files(run), run.required("name"));
+        IdentityChanges.apply(run, files -> delete(files, run.required("name")));
     }
 
     /**
      * Deletes a user, along with its service accounts and group memberships, so that a future user with the same name
      * does not inherit them.
      */
-    static void delete(IdentityFiles files, String name) throws CommandException, IOException {
+    static void delete(IdentityChanges files, String name) throws CommandException, IOException {
         // Delete the user's service accounts, which would otherwise inherit the permissions of a future user with this
         // name.
         for (String id : files.names(IdentityFiles.SERVICE_ACCOUNTS)) {
@@ -234,14 +237,16 @@ public final class UserCommands {
 
     private static void createKey(CommandRun run) throws CommandException, ServerCallException, IOException {
         Credential key = AccessKeyGenerator.of(run);
-        requireUnusedKey(files(run), key.getAccessKey(), "");
-        change(run, "user", user -> user.addCredentials(key));
+        change(run, "user", (files, user) -> {
+            requireUnusedKey(files, key.getAccessKey(), "");
+            user.addCredentials(key);
+        });
         print(run, run.required("user"), key);
     }
 
     private static void deleteKey(CommandRun run) throws CommandException, ServerCallException, IOException {
         String id = run.required("access_key");
-        change(run, "user", user -> remove(user, id));
+        change(run, "user", (_, user) -> remove(user, id));
     }
 
     private static void remove(Identity.Builder user, String id) throws CommandException {
@@ -256,7 +261,7 @@ public final class UserCommands {
     private static void rotate(CommandRun run) throws CommandException, ServerCallException, IOException {
         Credential key = AccessKeyGenerator.random(run.session().random());
         String old = run.required("access_key");
-        change(run, "user", user -> {
+        change(run, "user", (_, user) -> {
             remove(user, old);
             user.addCredentials(key);
         });

@@ -3,6 +3,7 @@ package dev.kelpfs.shell.remote;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
+import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
@@ -12,7 +13,6 @@ import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.remote.MetadataRule.Action;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.RemoteEntry;
@@ -31,6 +31,7 @@ final class MetadataSync {
     private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
+    private final EntryEdits edits;
     private final RemoteStorage storage;
     private final String directory;
     private final Location location;
@@ -51,6 +52,7 @@ final class MetadataSync {
      */
     MetadataSync(FilerClient filer, RemoteStorage storage, String directory, Location location) {
         this.filer = filer;
+        this.edits = new EntryEdits(filer, List.of(RemoteMounts.SIGNATURE));
         this.storage = storage;
         this.directory = directory;
         this.location = location;
@@ -84,8 +86,9 @@ final class MetadataSync {
         seen.add(path);
         Action action = MetadataRule.decide(
                 object, Optional.ofNullable(entries(parent(path)).get(name(path))));
+        if (action == Action.CREATE) action = create(path, object);
+        else if (action == Action.UPDATE) action = update(path, object);
         count(action);
-        if (action == Action.CREATE || action == Action.UPDATE) write(path, object);
     }
 
     /**
@@ -127,8 +130,32 @@ final class MetadataSync {
         return entries;
     }
 
-    private void write(String path, RemoteObject object) throws IOException {
-        Entry file = Entry.newBuilder()
+    private Action create(String path, RemoteObject object) throws IOException {
+        try {
+            filer.create(CreateEntryRequest.newBuilder()
+                    .setDirectory(parent(path))
+                    .setEntry(file(path, object))
+                    .setOExcl(true)
+                    .addSignatures(RemoteMounts.SIGNATURE)
+                    .build());
+            return Action.CREATE;
+        } catch (FilerException e) {
+            if (e.reason() != Reason.ALREADY_EXISTS) throw e;
+            return update(path, object);
+        }
+    }
+
+    /** Decides again while the path is locked, because a client may have written the file since it was listed. */
+    private Action update(String path, RemoteObject object) throws IOException {
+        return edits.apply(path, entries -> {
+            Action action = MetadataRule.decide(object, entries.find(path));
+            if (action == Action.CREATE || action == Action.UPDATE) entries.put(path, file(path, object));
+            return action;
+        });
+    }
+
+    private Entry file(String path, RemoteObject object) {
+        return Entry.newBuilder()
                 .setName(name(path))
                 .setAttributes(FuseAttributes.newBuilder()
                         .setFileMode(FILE_MODE)
@@ -143,11 +170,6 @@ final class MetadataSync {
                 .putExtended(
                         RemoteMounts.OBJECT_ATTRIBUTE, ByteString.copyFromUtf8(location.bucket() + "/" + object.key()))
                 .build();
-        filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(parent(path))
-                .setEntry(file)
-                .addSignatures(RemoteMounts.SIGNATURE)
-                .build());
     }
 
     private void deleteStale(String parentPath) throws IOException {
@@ -156,22 +178,16 @@ final class MetadataSync {
             if (child.getValue().getIsDirectory()) {
                 deleteStale(path);
             } else if (!seen.contains(path) && MetadataRule.isUnchanged(child.getValue())) {
-                delete(parentPath, child.getKey());
-                count(Action.DELETE);
+                count(delete(path));
             }
         }
     }
 
-    private void delete(String parentPath, String name) throws IOException {
-        try {
-            filer.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(parentPath)
-                    .setName(name)
-                    .setIsDeleteData(true)
-                    .addSignatures(RemoteMounts.SIGNATURE)
-                    .build());
-        } catch (FilerException e) {
-            if (e.reason() != Reason.NOT_EMPTY) throw e;
-        }
+    private Action delete(String path) throws IOException {
+        return edits.apply(path, entries -> {
+            if (!entries.find(path).map(MetadataRule::isUnchanged).orElse(true)) return Action.KEEP;
+            entries.delete(path);
+            return Action.DELETE;
+        });
     }
 }

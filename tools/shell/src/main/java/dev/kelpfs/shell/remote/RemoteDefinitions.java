@@ -2,21 +2,20 @@ package dev.kelpfs.shell.remote;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.remote.RemoteStorages;
 import dev.kelpfs.shell.command.CommandException;
-import dev.kelpfs.shell.setting.SharedSettings;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.remote.RemoteConf;
 import dev.kelpfs.wire.remote.RemoteStorageLocation;
 import dev.kelpfs.wire.remote.RemoteStorageMapping;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.Optional;
 
 /** The remote storage and mount configuration under a filer's {@code /etc/remote}. */
 final class RemoteDefinitions {
+    private static final String MAPPING = RemoteMounts.DIRECTORY + "/" + RemoteMounts.MAPPING;
     private static final int MODE = 0600;
     private static final int PAGE_SIZE = 1000;
 
@@ -59,70 +59,101 @@ final class RemoteDefinitions {
      * @throws CommandException if no remote storage with that name is configured
      */
     RemoteStorage open(String name) throws IOException, CommandException {
-        Optional<Entry> file = filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX);
-        if (file.isEmpty())
-            throw new CommandException(
-                    "remote storage " + name + " not found; use remote.configure to list or create one");
-        return RemoteStorages.open(parse(file.get()), EndpointPolicy.ANY);
+        Entry file = filer.find(path(name)).orElseThrow(() -> notFound(name));
+        return RemoteStorages.open(parse(file), EndpointPolicy.ANY);
     }
 
-    void save(RemoteConf storage) throws IOException {
-        write(storage.getName() + RemoteMounts.CONFIGURATION_SUFFIX, storage.toByteString());
+    void save(RemoteConf storage) throws CommandException, IOException {
+        change(entries -> entries.put(path(storage.getName()), file(storage.toByteString())));
     }
 
-    void delete(String name) throws IOException {
-        if (filer.find(RemoteMounts.DIRECTORY + "/" + name + RemoteMounts.CONFIGURATION_SUFFIX)
-                .isEmpty()) {
-            throw new IOException("remote storage " + name
-                    + " not found; run remote.configure without flags to list the configurations");
-        }
-        List<String> using = mounts().all().entrySet().stream()
-                .filter(mount -> mount.getValue().getName().equals(name))
-                .map(Map.Entry::getKey)
-                .toList();
-        if (!using.isEmpty()) {
-            throw new IOException(name + " is still mounted at " + String.join(", ", using)
-                    + ", where files would become unreadable; run remote.unmount first");
-        }
-        filer.delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(RemoteMounts.DIRECTORY)
-                .setName(name + RemoteMounts.CONFIGURATION_SUFFIX)
-                .setIsDeleteData(true)
-                .build());
+    void delete(String name) throws CommandException, IOException {
+        change(entries -> {
+            if (entries.find(path(name)).isEmpty()) {
+                throw new CommandException("remote storage " + name
+                        + " not found; run remote.configure without flags to list the configurations");
+            }
+            List<String> using = new RemoteMounts(mapping(entries.find(MAPPING)))
+                    .all().entrySet().stream()
+                            .filter(mount -> mount.getValue().getName().equals(name))
+                            .map(Map.Entry::getKey)
+                            .toList();
+            if (!using.isEmpty()) {
+                throw new CommandException(name + " is still mounted at " + String.join(", ", using)
+                        + ", where files would become unreadable; run remote.unmount first");
+            }
+            entries.delete(path(name));
+        });
     }
 
     RemoteMounts mounts() throws IOException {
-        return new RemoteMounts(mapping());
+        return new RemoteMounts(mapping(filer.find(MAPPING)));
     }
 
-    private RemoteStorageMapping mapping() throws IOException {
-        return RemoteStorageMapping.parseFrom(mappingFile().read());
+    private RemoteStorageMapping mapping(Optional<Entry> file) throws IOException {
+        if (file.isEmpty()) return RemoteStorageMapping.getDefaultInstance();
+        try (InputStream content = filer.data().open(file.get())) {
+            return RemoteStorageMapping.parseFrom(content);
+        }
     }
 
-    private SharedSettings mappingFile() {
-        return new SharedSettings(filer, RemoteMounts.DIRECTORY + "/" + RemoteMounts.MAPPING, MODE);
-    }
-
+    /**
+     * Records a mount.
+     *
+     * @throws CommandException if the directory is already mounted, or the remote storage no longer exists
+     */
     void mount(String directory, RemoteStorageLocation location) throws CommandException, IOException {
-        mappingFile()
-                .change(now -> RemoteStorageMapping.parseFrom(now).toBuilder()
-                        .putMappings(directory, location)
-                        .build()
-                        .toByteArray());
+        change(entries -> {
+            if (entries.find(path(location.getName())).isEmpty()) throw notFound(location.getName());
+            RemoteStorageMapping mapping = mapping(entries.find(MAPPING));
+            if (mapping.containsMappings(directory)) throw alreadyMounted(directory);
+            entries.put(
+                    MAPPING,
+                    file(mapping.toBuilder()
+                            .putMappings(directory, location)
+                            .build()
+                            .toByteString()));
+        });
+    }
+
+    static CommandException alreadyMounted(String directory) {
+        return new CommandException(directory + " is already mounted; see remote.unmount");
+    }
+
+    private static CommandException notFound(String name) {
+        return new CommandException(
+                "remote storage " + name + " not found; use remote.configure to list or create one");
     }
 
     void unmount(String directory) throws CommandException, IOException {
-        mappingFile()
-                .change(now -> RemoteStorageMapping.parseFrom(now).toBuilder()
+        change(entries -> entries.put(
+                MAPPING,
+                file(mapping(entries.find(MAPPING)).toBuilder()
                         .removeMappings(directory)
                         .build()
-                        .toByteArray());
+                        .toByteString())));
     }
 
-    private void write(String name, ByteString content) throws IOException {
+    /** A change to the configuration. It may run more than once. */
+    @FunctionalInterface
+    private interface Change {
+        void apply(EntryEdits.Entries entries) throws CommandException, IOException;
+    }
+
+    private void change(Change change) throws CommandException, IOException {
+        new EntryEdits(filer).apply(RemoteMounts.DIRECTORY, entries -> {
+            change.apply(entries);
+            return true;
+        });
+    }
+
+    private static String path(String storage) {
+        return RemoteMounts.DIRECTORY + "/" + storage + RemoteMounts.CONFIGURATION_SUFFIX;
+    }
+
+    private Entry file(ByteString content) {
         long now = clock.instant().getEpochSecond();
-        Entry file = Entry.newBuilder()
-                .setName(name)
+        return Entry.newBuilder()
                 .setContent(content)
                 .setAttributes(FuseAttributes.newBuilder()
                         .setFileMode(MODE)
@@ -130,9 +161,5 @@ final class RemoteDefinitions {
                         .setCrtime(now)
                         .setFileSize(content.size()))
                 .build();
-        filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(RemoteMounts.DIRECTORY)
-                .setEntry(file)
-                .build());
     }
 }

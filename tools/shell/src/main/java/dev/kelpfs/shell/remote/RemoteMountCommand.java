@@ -112,8 +112,7 @@ public final class RemoteMountCommand implements ShellCommand {
                 throw new CommandException("bucket " + location.getBucket() + " not found in " + location.getName());
             }
         }
-        if (definitions.mounts().all().containsKey(path))
-            throw new CommandException(path + " is already mounted; see remote.unmount");
+        if (definitions.mounts().all().containsKey(path)) throw RemoteDefinitions.alreadyMounted(path);
         if (!mayHaveFiles && !filer.list(path, "", "", 1).isEmpty()) {
             throw new CommandException(path + " is not empty; use -nonempty to mount anyway and keep its files");
         }

@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.remote;
 
+import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.remote.RemoteMounts;
@@ -89,10 +90,13 @@ public final class RemoteUncacheCommand implements ShellCommand {
                 .setKind(Kind.IF_UNMODIFIED_SINCE)
                 .setUnixTime(file.getAttributes().getMtime())
                 .build();
+        // The modification time has a resolution of one second, so compare the chunks as well.
+        Clause.Builder sameData = Clause.newBuilder().setKind(Kind.IF_CHUNKS_EQUAL);
+        file.getChunksList().forEach(chunk -> ChunkIds.of(chunk).ifPresent(id -> sameData.addFids(id.toString())));
         return UpdateEntryRequest.newBuilder()
                 .setDirectory(directory)
                 .setEntry(evicted)
-                .setCondition(WriteCondition.newBuilder().addClauses(unchanged))
+                .setCondition(WriteCondition.newBuilder().addClauses(unchanged).addClauses(sameData))
                 .addSignatures(RemoteMounts.SIGNATURE)
                 .build();
     }

@@ -149,7 +149,7 @@ public final class BucketCommands {
                         .setCrtime(now)
                         .setFileMode(EntryMode.DIRECTORY | 0777));
         String owner = run.flags().text("owner");
-        if (!owner.isEmpty()) setOwner(run, bucket, owner);
+        if (!owner.isEmpty()) ownerChange(run, owner).apply(bucket);
         if (run.flags().isOn("withLock")) enableLock(bucket);
         buckets.filer()
                 .create(CreateEntryRequest.newBuilder()
@@ -160,10 +160,11 @@ public final class BucketCommands {
         run.out().println("created bucket " + name);
     }
 
-    private static void setOwner(CommandRun run, Entry.Builder bucket, String owner)
+    private static Buckets.Change ownerChange(CommandRun run, String owner)
             throws CommandException, ServerCallException, IOException {
-        bucket.putExtended(Buckets.CREATOR, ByteString.copyFromUtf8(owner))
-                .putExtended(Buckets.OWNER, ByteString.copyFromUtf8(UserCommands.account(run, owner)));
+        String account = UserCommands.account(run, owner);
+        return bucket -> bucket.putExtended(Buckets.CREATOR, ByteString.copyFromUtf8(owner))
+                .putExtended(Buckets.OWNER, ByteString.copyFromUtf8(account));
     }
 
     private static void enableLock(Entry.Builder bucket) {
@@ -205,38 +206,37 @@ public final class BucketCommands {
 
     private static void owner(CommandRun run) throws CommandException, ServerCallException, IOException {
         Buckets buckets = Buckets.of(run);
-        Entry.Builder bucket = buckets.required(run).toBuilder();
+        Entry bucket = buckets.required(run);
         String owner = run.flags().text("owner");
-        if (run.flags().isOn("delete")) bucket.removeExtended(Buckets.CREATOR).removeExtended(Buckets.OWNER);
-        else if (!owner.isEmpty()) setOwner(run, bucket, owner);
-        if (run.flags().isOn("delete") || !owner.isEmpty()) buckets.update(bucket.build());
-        run.out().println("owner: " + Buckets.text(bucket.build(), Buckets.CREATOR));
+        if (run.flags().isOn("delete"))
+            bucket = buckets.change(
+                    run, changed -> changed.removeExtended(Buckets.CREATOR).removeExtended(Buckets.OWNER));
+        else if (!owner.isEmpty()) bucket = buckets.change(run, ownerChange(run, owner));
+        run.out().println("owner: " + Buckets.text(bucket, Buckets.CREATOR));
     }
 
     private static void versioning(CommandRun run) throws CommandException, ServerCallException, IOException {
         Buckets buckets = Buckets.of(run);
-        Entry.Builder bucket = buckets.required(run).toBuilder();
+        Entry bucket = buckets.required(run);
         boolean enables = run.flags().isOn("enable");
         boolean suspends = run.flags().isOn("suspend");
         if (enables && suspends) throw new CommandException("-enable and -suspend are mutually exclusive");
-        if (suspends && bucket.containsExtended(Buckets.LOCK)) {
-            throw new CommandException("cannot suspend versioning on a bucket with Object Lock enabled");
-        }
         if (enables || suspends) {
-            bucket.putExtended(Buckets.VERSIONING, ByteString.copyFromUtf8(enables ? ENABLED : "Suspended"));
-            buckets.update(bucket.build());
+            bucket = buckets.change(run, changed -> {
+                if (suspends && changed.containsExtended(Buckets.LOCK)) {
+                    throw new CommandException("cannot suspend versioning on a bucket with Object Lock enabled");
+                }
+                changed.putExtended(Buckets.VERSIONING, ByteString.copyFromUtf8(enables ? ENABLED : "Suspended"));
+            });
         }
-        String now = Buckets.text(bucket.build(), Buckets.VERSIONING);
+        String now = Buckets.text(bucket, Buckets.VERSIONING);
         run.out().println("versioning: " + (now.isEmpty() ? "never enabled" : now));
     }
 
     private static void lock(CommandRun run) throws CommandException, ServerCallException, IOException {
         Buckets buckets = Buckets.of(run);
-        Entry.Builder bucket = buckets.required(run).toBuilder();
-        if (run.flags().isOn("enable")) {
-            enableLock(bucket);
-            buckets.update(bucket.build());
-        }
+        Entry bucket = buckets.required(run);
+        if (run.flags().isOn("enable")) bucket = buckets.change(run, BucketCommands::enableLock);
         run.out().println("object lock: " + (bucket.containsExtended(Buckets.LOCK) ? ENABLED : "Disabled"));
     }
 }

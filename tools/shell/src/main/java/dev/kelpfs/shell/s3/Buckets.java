@@ -1,15 +1,16 @@
 package dev.kelpfs.shell.s3;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.UpdateEntryRequest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A filer's buckets, which are directories with their settings stored in extended attributes. Source:
@@ -64,20 +65,43 @@ final class Buckets {
 
     /** Returns the bucket given by {@code -name}. */
     Entry required(CommandRun run) throws CommandException, IOException {
+        String name = name(run);
+        return required(name, filer.find(path(name)));
+    }
+
+    private static String name(CommandRun run) throws CommandException {
         String name = run.required("name");
         if (name.contains("/") || name.startsWith("."))
             throw new CommandException("invalid bucket name \"" + name + "\"");
-        return filer.find(path(name))
-                .filter(Entry::getIsDirectory)
+        return name;
+    }
+
+    private static Entry required(String name, Optional<Entry> found) throws CommandException {
+        return found.filter(Entry::getIsDirectory)
                 .orElseThrow(() -> new CommandException(
                         "bucket " + name + " not found; run s3.bucket.list to see the available buckets"));
     }
 
-    void update(Entry bucket) throws IOException {
-        filer.update(UpdateEntryRequest.newBuilder()
-                .setDirectory(directory)
-                .setEntry(bucket)
-                .build());
+    /** An update to a bucket's settings. It may run more than once. */
+    @FunctionalInterface
+    interface Change {
+        void apply(Entry.Builder bucket) throws CommandException;
+    }
+
+    /**
+     * Atomically updates the bucket given by {@code -name}.
+     *
+     * @return the updated bucket
+     */
+    Entry change(CommandRun run, Change change) throws CommandException, IOException {
+        String name = name(run);
+        return new EntryEdits(filer).apply(path(name), entries -> {
+            Entry old = required(name, entries.find(path(name)));
+            Entry.Builder bucket = old.toBuilder();
+            change.apply(bucket);
+            if (!bucket.build().equals(old)) entries.put(path(name), bucket.build());
+            return bucket.build();
+        });
     }
 
     static String text(Entry bucket, String attribute) {

@@ -85,12 +85,21 @@ public final class LimitCommands {
     private static void quota(CommandRun run) throws CommandException, ServerCallException, IOException {
         Buckets buckets = Buckets.of(run);
         Entry bucket = buckets.required(run);
-        long old = bucket.getQuota();
         String operation = run.flags().isExplicitlySet("sizeMB") && !run.flags().isExplicitlySet("op")
                 ? "set"
                 : run.flags().text("op");
+        long old = bucket.getQuota();
+        long quota = operation.equals("get")
+                ? old
+                : buckets.change(run, changed -> changed.setQuota(quota(run, operation, changed.getQuota())))
+                        .getQuota();
+        if (quota <= 0 && quota != old) clearReadOnly(buckets, bucket.getName());
+        run.out().println("bucket quota: " + (Math.abs(quota) >> 20) + "MiB" + (quota < 0 ? " (disabled)" : ""));
+    }
+
+    /** Returns the quota after an operation, in bytes; negative if it is disabled. */
+    private static long quota(CommandRun run, String operation, long old) throws CommandException {
         long quota = switch (operation) {
-            case "get" -> old;
             case "set" -> run.flags().integer("sizeMB") << 20;
             case "remove" -> 0;
             case "enable" -> Math.abs(old);
@@ -99,9 +108,7 @@ public final class LimitCommands {
         };
         if (operation.equals("set") && quota <= 0)
             throw new CommandException("-sizeMB must be greater than 0; use -op=remove to remove the quota");
-        if (quota != old) buckets.update(bucket.toBuilder().setQuota(quota).build());
-        if (quota <= 0 && quota != old) clearReadOnly(buckets, bucket.getName());
-        run.out().println("bucket quota: " + (Math.abs(quota) >> 20) + "MiB" + (quota < 0 ? " (disabled)" : ""));
+        return quota;
     }
 
     /** Clears a read-only rule set by {@code s3.bucket.quota.enforce}. */
