@@ -33,6 +33,7 @@ import dev.kelpfs.master.registry.MovedServers;
 import dev.kelpfs.master.registry.NodeRemoval;
 import dev.kelpfs.master.registry.RegistryUpdater;
 import dev.kelpfs.master.repair.AutoRepair;
+import dev.kelpfs.master.repair.CollisionReports;
 import dev.kelpfs.master.repair.NetworkLoss;
 import dev.kelpfs.master.repair.RepairControl;
 import dev.kelpfs.master.repair.ShardRepair;
@@ -53,6 +54,7 @@ import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.ec.EcCluster;
 import dev.kelpfs.repair.ec.ReportedRatios;
 import dev.kelpfs.repair.ec.ShardRatios;
+import dev.kelpfs.repair.step.VolumeIdCollisions;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.master.TopologyInfo;
 import java.time.Duration;
@@ -61,6 +63,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ExecutorService;
 import java.util.random.RandomGenerator;
@@ -101,6 +104,7 @@ final class ClusterController implements AutoCloseable {
     final StripedRandom keyRandom;
 
     final RepairControl repairControl;
+    final CollisionReports collisions;
     private final AutoRepair autoRepair;
     private final ShardRepair shardRepair;
     private final ShardRatios shardRatios;
@@ -253,6 +257,10 @@ final class ClusterController implements AutoCloseable {
                 AutoVacuum.defaultInterval(random));
         this.shardRatios = new ReportedRatios(channels);
         this.repairControl = new RepairControl(log, config.maintenance().repair(), ticker, clock);
+        this.collisions = new CollisionReports(
+                () -> ClusterView.of(topology.describeRepairable(), Set.of()),
+                new VolumeIdCollisions(channels, random),
+                threads);
         this.autoRepair = new AutoRepair(
                 config.maintenance().repair(),
                 new AutoRepair.Cluster(

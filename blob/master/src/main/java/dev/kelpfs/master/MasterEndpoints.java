@@ -263,12 +263,18 @@ final class MasterEndpoints {
     private ClusterHealth health() {
         Optional<LeaderTerm> term = Optional.ofNullable(lifecycle.current());
         return HealthResponse.of(
-                leadership,
-                term.map(leading -> leading.controller.topology),
-                term.map(leading -> leading.controller.filerStores.list()).orElse(List.of()),
-                term.map(leading -> leading.controller.repairControl.status()).orElse(List.of()),
-                log.read(MasterState::repairs),
-                masters.waitReason());
+                        leadership,
+                        term.map(leading -> leading.controller.topology),
+                        term.map(leading -> leading.controller.filerStores.list())
+                                .orElse(List.of()),
+                        term.map(leading -> leading.controller.repairControl.status())
+                                .orElse(List.of()),
+                        log.read(MasterState::repairs),
+                        masters.waitReason())
+                .toBuilder()
+                .addAllConflicts(term.map(leading -> leading.controller.collisions.current())
+                        .orElse(List.of()))
+                .build();
     }
 
     Routes http() {

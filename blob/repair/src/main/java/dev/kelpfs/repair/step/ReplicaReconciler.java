@@ -36,6 +36,7 @@ public final class ReplicaReconciler {
     private final VolumeServers servers;
     private final VolumeDigests digests;
     private final ReplicaFiles files;
+    private final VolumeIdCollisions collisions;
     private final RandomGenerator random;
 
     /**
@@ -47,6 +48,7 @@ public final class ReplicaReconciler {
         this.servers = new VolumeServers(channels);
         this.digests = new VolumeDigests(channels, random);
         this.files = new ReplicaFiles(servers, random);
+        this.collisions = new VolumeIdCollisions(channels, random);
         this.random = random;
     }
 
@@ -62,13 +64,13 @@ public final class ReplicaReconciler {
      * Compares the replicas and reconciles them.
      *
      * @param replicas the servers that hold a replica; they must accept writes unless the mode is compare-only
-     * @throws StepFailedException if a server rejects a call or does not respond; a retry resumes where this attempt
-     *     stopped
+     * @throws StepFailedException if a server rejects a call or does not respond, in which case a retry resumes where this attempt stopped; or if the replicas are different volumes with the same id
      */
     public Result reconcile(VolumeId volume, List<ServerAddress> replicas, Mode mode) throws StepFailedException {
         List<String> done = new ArrayList<>();
         for (int round = 0; ; round++) {
             List<VolumeDigest> found = digests.ofReplicas(volume, replicas);
+            if (round == 0) requireOneVolume(volume, replicas, mode, VolumeDigest.areEqual(found));
             if (VolumeDigest.areEqual(found)) {
                 return new Result(
                         true,
@@ -93,6 +95,15 @@ public final class ReplicaReconciler {
                                 + (done.isEmpty() ? " because of in-flight writes" : ": " + String.join(", ", done)));
             }
         }
+    }
+
+    private void requireOneVolume(VolumeId volume, List<ServerAddress> replicas, Mode mode, boolean haveEqualDigests)
+            throws StepFailedException {
+        boolean isOverReplicated = collisions.isOverReplicated(volume, replicas);
+        // Digests do not cover cookies, so a surplus replica is suspect even if its digest matches.
+        if (haveEqualDigests && !isOverReplicated) return;
+        // A union of replicas that have no key in common loses nothing.
+        collisions.requireNone(volume, replicas, isOverReplicated && mode != Mode.UNION);
     }
 
     /**

@@ -31,6 +31,7 @@ import java.util.random.RandomGenerator;
  */
 public final class ShardedVolumeCheck {
     private final VolumeServers servers;
+    private final VolumeIdCollisions collisions;
     private final RandomGenerator random;
 
     /**
@@ -40,6 +41,7 @@ public final class ShardedVolumeCheck {
      */
     public ShardedVolumeCheck(RpcChannels channels, RandomGenerator random) {
         this.servers = new VolumeServers(channels);
+        this.collisions = new VolumeIdCollisions(channels, random);
         this.random = random;
     }
 
@@ -60,6 +62,7 @@ public final class ShardedVolumeCheck {
         VolumeName volume = new VolumeName(collection, id);
         ServerAddress reader = holders.iterator().next();
         for (ServerAddress replica : replicas) {
+            collisions.requireNoneWithShards(volume, replica, holders);
             compare(volume, replica, reader, true);
             deleteFromShards(volume, replica, holders);
         }
@@ -113,6 +116,7 @@ public final class ShardedVolumeCheck {
     public void requireAllInReplica(VolumeId id, CollectionName collection, ServerAddress plain, ServerAddress holder)
             throws StepFailedException {
         VolumeName volume = new VolumeName(collection, id);
+        collisions.requireNoneWithShards(volume, plain, List.of(holder));
         compare(volume, plain, holder, false);
         try (RemoteIndex replica = RemoteIndex.fetch(servers, volume.id(), plain, random)) {
             for (long key : RemoteIndex.deletedInShards(servers, volume, holder)) {

@@ -4,6 +4,7 @@ import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeDigest;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.rpc.ErrorCode;
@@ -35,6 +36,7 @@ public final class StepRunner {
     private final VolumeServers servers;
     private final VolumeDigests digests;
     private final ReplicaReconciler reconciler;
+    private final VolumeIdCollisions collisions;
     private final LongSupplier bytesPerSecond;
 
     /**
@@ -52,6 +54,7 @@ public final class StepRunner {
         this.servers = new VolumeServers(channels);
         this.digests = new VolumeDigests(channels, random);
         this.reconciler = new ReplicaReconciler(channels, random);
+        this.collisions = new VolumeIdCollisions(channels, random);
         this.bytesPerSecond = bytesPerSecond;
     }
 
@@ -247,6 +250,10 @@ public final class StepRunner {
     private String trim(VolumeStep.Trim step, BooleanSupplier mayContinue) throws StepFailedException {
         VolumeId volume = step.volume().id();
         ServerAddress surplus = step.surplus().server().address();
+        collisions.requireNone(
+                volume,
+                step.volume().servers().stream().map(StorageServer::address).toList(),
+                true);
         for (VolumeReplica kept : step.kept()) {
             ServerAddress other = kept.server().address();
             if (VolumeDigest.areEqual(digests.ofReplicas(volume, List.of(surplus, other)))) continue;

@@ -131,7 +131,8 @@ public record Health(
         known.getHeldBackList().forEach(server -> problems.add(describeHeldBack(server)));
         known.getConflictsList()
                 .forEach(conflict -> problems.add(conflict
-                        + ": the volume is read-only; keep the correct replica and delete the other (volume.delete"
+                        + ": the volume is read-only; if both hold files that you need, give one a new id"
+                        + " (docs/recovery.md), otherwise keep the correct replica and delete the other (volume.delete"
                         + " -keepFiles=false -node=<server> -volumeId=<id>)"));
         known.getIncompleteList().forEach(server -> problems.add(describe(server)));
         List<OfflineFiler> filers = OfflineFiler.of(known.getFilersList());
