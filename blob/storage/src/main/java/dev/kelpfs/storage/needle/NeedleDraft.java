@@ -139,6 +139,19 @@ public final class NeedleDraft {
     /** Returns this draft with the volume's TTL applied, unless it already has a TTL. */
     public NeedleDraft inheriting(Ttl volumeTtl) {
         if (!ttl.isNone() || volumeTtl.isNone()) return this;
+        Builder copy = toBuilder();
+        copy.ttl = volumeTtl;
+        return copy.build();
+    }
+
+    /** Returns a copy with another modification time, in seconds since the epoch, if this draft stores one. */
+    public NeedleDraft modifiedAt(long epochSeconds) {
+        return (flags & NeedleFlags.LAST_MODIFIED) == 0
+                ? this
+                : toBuilder().lastModified(epochSeconds).build();
+    }
+
+    private Builder toBuilder() {
         Builder copy = new Builder(key, cookie);
         copy.cookieAdopted = cookieAdopted;
         copy.ignoresTime = ignoresTime;
@@ -149,8 +162,8 @@ public final class NeedleDraft {
         copy.mime = mime;
         copy.pairs = pairs;
         copy.lastModifiedEpochSeconds = lastModifiedEpochSeconds;
-        copy.ttl = volumeTtl;
-        return copy.build();
+        copy.ttl = ttl;
+        return copy;
     }
 
     /**

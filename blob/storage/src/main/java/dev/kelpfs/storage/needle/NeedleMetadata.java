@@ -135,7 +135,12 @@ public final class NeedleMetadata {
     public boolean isExpired(long nowEpochNanos) {
         return (fields.flags & NeedleFlags.LAST_MODIFIED) != 0
                 && !fields.ttl.isNone()
-                && nowEpochNanos >= fields.appendEpochNanos + fields.ttl.minutes() * NANOS_PER_MINUTE;
+                && nowEpochNanos >= ttlStartEpochNanos(nowEpochNanos) + fields.ttl.minutes() * NANOS_PER_MINUTE;
+    }
+
+    /** Returns the time from which the record's TTL runs; see {@link TtlStart}. The record must have a modification time. */
+    public long ttlStartEpochNanos(long nowEpochNanos) {
+        return TtlStart.of(fields.appendEpochNanos, lastModifiedEpochSeconds(), nowEpochNanos);
     }
 
     private String text(int at, int bytes) {

@@ -22,7 +22,7 @@ record RecordExpiry(Ttl volumeTtl, long nowEpochNanos) {
         if ((record.flags() & requiredFlags) != requiredFlags || record.ttl().isNone()) return false;
         long minutes = Math.max(record.ttl().minutes(), volumeTtl.minutes());
         long sinceModified = nowEpochNanos / EpochNanos.PER_SECOND - record.lastModifiedEpochSeconds();
-        long sinceAppended = nowEpochNanos - record.appendEpochNanos();
+        long sinceAppended = nowEpochNanos - record.ttlStartEpochNanos(nowEpochNanos);
         return sinceModified >= minutes * SECONDS_PER_MINUTE
                 && sinceAppended >= minutes * SECONDS_PER_MINUTE * EpochNanos.PER_SECOND;
     }

@@ -12,6 +12,7 @@ import dev.kelpfs.storage.index.VolumeCounters;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.needle.RawRecord;
+import dev.kelpfs.storage.needle.TtlStart;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
@@ -32,6 +33,8 @@ final class VolumeWriter {
     private volatile DataHashes dataHashes;
     private volatile long lastWriteEpochSeconds;
     private volatile long lastStoredEpochSeconds;
+    /** The clock's time when a file was last stored, which is earlier than its timestamp if the clock was set back. */
+    private volatile long lastStoredByClockEpochSeconds;
 
     VolumeWriter(
             Ttl volumeTtl,
@@ -49,6 +52,7 @@ final class VolumeWriter {
         this.prior = new PriorRecord(log.generation);
         this.lastWriteEpochSeconds = modifiedEpochSeconds;
         this.lastStoredEpochSeconds = storedEpochSeconds;
+        this.lastStoredByClockEpochSeconds = storedEpochSeconds;
     }
 
     /** Returns a successor writer for rewritten volume files that contain the same needles. */
@@ -58,8 +62,10 @@ final class VolumeWriter {
                 && nextCounters.live() == counters.live()
                 && nextCounters.hash() == counters.hash();
         DataHashes nextHashes = same ? dataHashes.movedTo(nextLog.datEnd()) : new DataHashes(0);
-        return new VolumeWriter(
+        VolumeWriter next = new VolumeWriter(
                 volumeTtl, clock, nextCounters, nextHashes, nextLog, lastWriteEpochSeconds, lastStoredEpochSeconds);
+        next.lastStoredByClockEpochSeconds = lastStoredByClockEpochSeconds;
+        return next;
     }
 
     AppendLog log() {
@@ -87,7 +93,10 @@ final class VolumeWriter {
 
     /** Returns when a file was last stored. May be called from any thread. */
     long lastStoredEpochSeconds() {
-        return lastStoredEpochSeconds;
+        long stamped = lastStoredEpochSeconds;
+        long byClock = lastStoredByClockEpochSeconds;
+        if (volumeTtl.isNone()) return stamped;
+        return TtlStart.of(stamped * EpochNanos.PER_SECOND, byClock, EpochNanos.now(clock)) / EpochNanos.PER_SECOND;
     }
 
     AppendResult append(NeedleDraft original, boolean mayBlock) throws IOException {
@@ -113,7 +122,11 @@ final class VolumeWriter {
             if (draft.isCookieAdopted() && cookie.bits() == 0) cookie = prior.cookie();
             if (!cookie.equals(prior.cookie())) return new AppendResult.WrongCookie();
         }
-        long nanos = now();
+        long clockNanos = EpochNanos.now(clock);
+        long nanos = log.nextEpochNanos(clockNanos);
+        // The TTL will run from the modification time, so it cannot be the client's.
+        if (!draft.ttl().isNone() && TtlStart.isAhead(nanos, clockNanos))
+            draft = draft.modifiedAt(clockNanos / EpochNanos.PER_SECOND);
         AppendResult rejection = store(
                 keyBits,
                 draft.bodyBytes(generation.version),
@@ -183,6 +196,7 @@ final class VolumeWriter {
         dataHashes.removed(keyBits, before, prior.checksum());
         dataHashes.stored(keyBits, entry, checksum, log.datEnd());
         written(nanos);
+        if (!volumeTtl.isNone()) lastStoredByClockEpochSeconds = clock.instant().getEpochSecond();
         lastStoredEpochSeconds = Math.max(lastStoredEpochSeconds, nanos / EpochNanos.PER_SECOND);
         return null;
     }
