@@ -49,6 +49,10 @@ final class DataDirectory {
     private static final int MAX_UUID_BYTES = 4096;
     /** After a write fails for lack of space, 1/100 of the disk must be freed before writes resume. */
     private static final int FULL_RECOVERY_DIVISOR = 100;
+    /** Number of free slots that a directory without a configured limit offers for as long as it has space. */
+    private static final int SPARE_SLOTS = 8;
+
+    private static final long MIN_BYTES_PER_SPARE_SLOT = 16 << 20;
 
     private final int diskId;
     private final DataDirectoryOptions options;
@@ -433,6 +437,9 @@ final class DataDirectory {
             }
         }
         long more = Math.max(0, space.freeBytes() - reserved) / sizeLimitBytes;
+        // Most volumes of small collections never fill up, so do not refuse new ones because of space that is still
+        // unused.
+        if (!preallocating) more = Math.max(more, Math.min(SPARE_SLOTS, space.freeBytes() / MIN_BYTES_PER_SPARE_SLOT));
         return Math.clamp(mounted + more, 1, Integer.MAX_VALUE);
     }
 

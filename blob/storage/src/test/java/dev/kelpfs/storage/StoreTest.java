@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.Cookie;
 import dev.kelpfs.core.DiskType;
+import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ticker;
@@ -355,6 +356,63 @@ class StoreTest {
                 .isEqualTo(9);
         for (int id = 1; id <= 9; id++) allocate(id);
         assertThat(store.allocate(spec(10, "", Ttl.NONE))).isInstanceOf(AllocateResult.NoSpace.class);
+    }
+
+    @Test
+    void automaticLimitKeepsSlotsFreeWhileThereIsSpace() throws Exception {
+        MemoryDisk large = new MemoryDisk(clock, 57L << 30);
+        large.createDirectories(ONE);
+        store.close();
+        store = Store.open(
+                new StoreOptions(
+                        List.of(options(ONE, 0)), Optional.empty(), 4, 1024, Durability.PROCESS_DEATH, Duration.ZERO),
+                new StoreEnvironment(large, clock, Ticker.system(), new SplittableRandom(3)));
+        for (int id = 1; id <= 30; id++) {
+            assertThat(maxVolumes()).isEqualTo(id + 7);
+            allocate(id);
+        }
+        store.volumeSizeLimit(Store.DEFAULT_VOLUME_SIZE_LIMIT_BYTES, true);
+        assertThat(maxVolumes()).as("a preallocated volume needs its full size").isEqualTo(31);
+    }
+
+    /** Executes docs/recovery.md, The clock was ahead. */
+    @Test
+    void laterFilesExpireOnTimeAfterClockWasAhead() throws Exception {
+        store.volumeSizeLimit(1_000_000, false);
+        Volume volume = ((AllocateResult.Allocated) store.allocate(spec(1, "", Ttl.parse("30m")))).volume();
+        Instant correct = now.get();
+        now.set(correct.plus(Duration.ofDays(365)));
+        put(volume, 1, now.get().getEpochSecond());
+        now.set(correct);
+        put(volume, 2, correct.getEpochSecond());
+        put(volume, 3, 1_000_000_000);
+        now.set(correct.plus(Duration.ofMinutes(29)));
+        assertThat(List.of(isExpired(volume, 2), isExpired(volume, 3))).containsOnly(false);
+        assertThat(store.report().expired()).isEmpty();
+        now.set(correct.plus(Duration.ofMinutes(30)));
+        assertThat(List.of(isExpired(volume, 2), isExpired(volume, 3))).containsOnly(true);
+        now.set(correct.plus(Duration.ofMinutes(34)));
+        assertThat(store.deleteExpired()).containsExactly(new VolumeId(1));
+    }
+
+    @Test
+    void nothingExpiresEarlyAfterClockWasBehind() throws Exception {
+        store.volumeSizeLimit(1_000_000, false);
+        Volume volume = ((AllocateResult.Allocated) store.allocate(spec(1, "", Ttl.parse("30m")))).volume();
+        Instant correct = now.get();
+        put(volume, 1, correct.getEpochSecond());
+        now.set(correct.minus(Duration.ofDays(365)));
+        put(volume, 2, now.get().getEpochSecond());
+        assertThat(List.of(isExpired(volume, 1), isExpired(volume, 2))).containsOnly(false);
+        now.set(correct);
+        assertThat(List.of(isExpired(volume, 1), isExpired(volume, 2))).containsOnly(false);
+        assertThat(store.deleteExpired()).isEmpty();
+    }
+
+    private boolean isExpired(Volume volume, long key) throws IOException {
+        try (FindResult.Hit hit = (FindResult.Hit) volume.find(new NeedleKey(key))) {
+            return hit.needle().readMetadata().isExpired(EpochNanos.now(clock));
+        }
     }
 
     @Test

@@ -100,8 +100,7 @@ final class CombinedSettings {
                 flags.text("rack"),
                 VolumeCommand.idle(common),
                 preStop(settings)));
-        // Each bucket, collection and TTL needs its own volumes, and the default limit of eight is enough for only one
-        // bucket.
+        // Each bucket, collection and TTL needs its own volumes, and clients may create many buckets concurrently.
         boolean needsManyVolumes = hasFiler(flags);
         return Optional.of(
                 needsManyVolumes && !volumeFlags.isGiven("max") ? config.withMaxVolumes(VOLUMES_FOR_BUCKETS) : config);

@@ -12,7 +12,7 @@ final class VolumeFlags {
             Flag.integer("port.public", 0, "additional read-only HTTP port; 0 disables it"),
             Flag.text("id", "", "stable server id; defaults to ip:port"),
             Flag.text("publicUrl", "", "address advertised to clients; defaults to ip:port.public"),
-            Flag.text("max", "8", "maximum volumes per directory, e.g. 8,100; 0 derives the limit from free space"),
+            Flag.text("max", "0", "maximum volumes per directory, e.g. 8,100; 0 derives the limit from free space"),
             Flag.text("disk", "", "disk type per directory, e.g. hdd,ssd"),
             Flag.text("tags", "", "tags per directory; separate directories with commas and tags with colons"),
             Flag.text("minFreeSpacePercent", "1", "legacy form of -minFreeSpace, in percent"),
