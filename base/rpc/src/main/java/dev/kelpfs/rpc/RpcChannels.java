@@ -8,6 +8,7 @@ import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,8 @@ import java.util.function.Function;
  */
 public final class RpcChannels implements AutoCloseable {
     private static final int IDLE_MINUTES = 30;
+    /** Short, because a host name is looked up again only after an attempt to reach its old address has failed. */
+    private static final int CONNECT_TIMEOUT_MILLIS = 4000;
 
     private final Function<ServerAddress, ManagedChannel> opener;
     private final Map<String, ManagedChannel> byAddress = new ConcurrentHashMap<>();
@@ -112,6 +115,7 @@ public final class RpcChannels implements AutoCloseable {
         return NettyChannelBuilder.forTarget(target(server.grpc()))
                 .eventLoopGroup(runtime.loops())
                 .channelType(runtime.channelType())
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .executor(runtime.handlers())
                 .offloadExecutor(runtime.handlers())
                 .maxInboundMessageSize(RpcLimits.MAX_MESSAGE_BYTES)

@@ -2,6 +2,7 @@ package dev.kelpfs.master;
 
 import dev.kelpfs.consensus.bootstrap.PeerList;
 import dev.kelpfs.consensus.membership.MasterQuorum;
+import dev.kelpfs.consensus.membership.MasterRecovery;
 import dev.kelpfs.consensus.membership.QuorumSetting;
 import dev.kelpfs.consensus.raft.RaftTransportService;
 import dev.kelpfs.consensus.state.MasterState;
@@ -49,9 +50,8 @@ public final class MasterServer {
     private static void wire(ServerBuilder server, MasterConfig config, ServerEnvironment environment)
             throws IOException {
         ServerAddress address = server.address();
-        Path directory = config.directory()
-                .resolve("m" + config.server().listeners().httpPort())
-                .resolve("kelp");
+        Path directory = MasterRecovery.stateDirectory(
+                config.directory(), config.server().listeners().httpPort());
         List<ServerAddress> peers = peers(address, config.peers());
         QuorumSetting setting = new QuorumSetting(
                 directory,

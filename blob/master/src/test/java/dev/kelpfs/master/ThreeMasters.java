@@ -29,6 +29,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -64,6 +65,8 @@ final class ThreeMasters implements AutoCloseable {
     private final boolean[] bootstrap = new boolean[3];
     /** Wall clock skew of each master in seconds; positive means ahead. */
     private final AtomicLongArray clockSkewSeconds = new AtomicLongArray(3);
+
+    private final AtomicLongArray tickerOffsetNanos = new AtomicLongArray(3);
 
     ThreeMasters(TestDirectory directory) {
         this(directory, LONG_TIMEOUT);
@@ -112,7 +115,7 @@ final class ThreeMasters implements AutoCloseable {
                         config,
                         new ServerEnvironment(
                                 clock,
-                                ticker,
+                                () -> ticker.nanos() + tickerOffsetNanos.get(index),
                                 new SecureRandom(),
                                 disk,
                                 http,
@@ -129,6 +132,19 @@ final class ThreeMasters implements AutoCloseable {
     /** Sets the skew of a master's wall clock. */
     void setClockSkew(int index, Duration skew) {
         clockSkewSeconds.set(index, skew.toSeconds());
+    }
+
+    /** Makes time pass for one master. */
+    void advanceTicker(int index, Duration time) {
+        tickerOffsetNanos.addAndGet(index, time.toNanos());
+    }
+
+    /** Gives a stopped master another address, keeping its state. */
+    void move(int index, int generation) throws IOException {
+        Path state = stateOf(index, generation).getParent();
+        try (PortPair _ = ports.set(index, PortPair.reserve())) {
+            Files.move(state, stateOf(index, generation).getParent());
+        }
     }
 
     /** Returns a master's {@code -mdir}. */

@@ -27,6 +27,7 @@ import dev.kelpfs.cli.server.FilerMetaBackupCommand;
 import dev.kelpfs.cli.server.FilerMigrateCommand;
 import dev.kelpfs.cli.server.MasterCommand;
 import dev.kelpfs.cli.server.MasterFollowerCommand;
+import dev.kelpfs.cli.server.MasterRecoverCommand;
 import dev.kelpfs.cli.server.MiniCommand;
 import dev.kelpfs.cli.server.S3Command;
 import dev.kelpfs.cli.server.ServerCommand;
@@ -79,6 +80,7 @@ final class Commands {
                 new FilerMetaBackupCommand(),
                 new FilerMigrateCommand(),
                 new FilerImportCommand(),
+                new MasterRecoverCommand(),
                 new S3RewrapCommand(),
                 new BenchmarkCommand(),
                 new ScaffoldCommand(),

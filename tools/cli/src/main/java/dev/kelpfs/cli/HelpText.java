@@ -199,6 +199,7 @@ final class HelpText {
                         "filer.meta.tail",
                         "filer.migrate",
                         "filer.import",
+                        "master.recover",
                         "s3.rewrap"));
         tasks.put(
                 "Replicate and back up",

@@ -26,6 +26,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] arguments) {
+        NameCache.shorten();
         ProcessContext context = context(System.getenv(), new TextFiles(), new ProcessSignals());
         System.exit(new Weed(Commands.all(), context).run(List.of(arguments)).number());
     }

@@ -41,6 +41,7 @@ class RuleCoverageTest {
     private static final Set<String> NON_MODIFYING_COMMANDS = Set.of(
             "master",
             "master.follower",
+            "master.recover",
             "volume",
             "filer.sync.verify",
             "cluster.backup",

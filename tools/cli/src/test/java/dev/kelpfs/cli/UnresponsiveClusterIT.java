@@ -86,6 +86,7 @@ class UnresponsiveClusterIT {
             "export",
             "filer.import",
             "fix",
+            "master.recover",
             "scaffold",
             "version");
 

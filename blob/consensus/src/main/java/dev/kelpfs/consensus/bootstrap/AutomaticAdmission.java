@@ -83,7 +83,7 @@ public final class AutomaticAdmission {
                     "Adding master {}{}",
                     newcomer,
                     predecessor.map(old -> " to replace " + old).orElse(""));
-            log.membership().change(before, after);
+            log.changeMembers(before, after);
             LOG.info("Members are {}", after);
             if (after.size() % 2 == 0) {
                 LOG.warn(

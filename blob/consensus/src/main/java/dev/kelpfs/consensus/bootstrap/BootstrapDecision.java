@@ -22,7 +22,16 @@ public final class BootstrapDecision {
      */
     public static final UUID NO_CONSENSUS = new UUID(0, 0);
 
+    private static final String RECOVERY_ADVICE =
+            ". If a majority has permanently lost its state, stop one master that still has it"
+                    + " and run weed master.recover there (docs/recovery.md)";
+
     private BootstrapDecision() {}
+
+    /** Returns what a member that knows no leader is waiting for. */
+    public static String noLeader(List<String> members) {
+        return "the masters have not elected a leader yet, which takes a majority of " + members + RECOVERY_ADVICE;
+    }
 
     /**
      * The status that a master reports to its peers.
@@ -202,7 +211,7 @@ public final class BootstrapDecision {
         if (known.leader().isEmpty()) {
             return new Step.Wait("cluster " + known.clusterId()
                     + " exists but has no known leader; this master has no state and cannot vote. Waiting for a"
-                    + " majority of " + members);
+                    + " majority of " + members + RECOVERY_ADVICE);
         }
         return new Step.RequestJoin(known.group(), known.leader().get());
     }

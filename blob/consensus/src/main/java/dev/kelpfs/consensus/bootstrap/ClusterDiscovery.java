@@ -3,6 +3,7 @@ package dev.kelpfs.consensus.bootstrap;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.MasterStatus;
 import dev.kelpfs.consensus.bootstrap.BootstrapDecision.Step;
 import dev.kelpfs.consensus.raft.MemberId;
+import dev.kelpfs.consensus.raft.MemberRoutes;
 import dev.kelpfs.consensus.state.SeaweedState;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
@@ -59,6 +60,7 @@ public final class ClusterDiscovery {
     private final List<ServerAddress> peers;
     private final boolean bootstrap;
     private final Ticker ticker;
+    private final MemberRoutes routes;
     /** The masters in {@code -peers} and the members reported by other masters, keyed by HTTP address. */
     private final Map<String, ServerAddress> masters = new ConcurrentHashMap<>();
 
@@ -76,6 +78,7 @@ public final class ClusterDiscovery {
      * @param bootstrap whether a majority of the peers may create a cluster, unless a volume server reports an existing
      *     cluster
      * @param inherited state that a SeaweedFS master left in the parent directory
+     * @param routes learns the addresses of the masters that respond
      * @param threads runs calls to other masters; owned by the caller
      */
     public ClusterDiscovery(
@@ -87,11 +90,13 @@ public final class ClusterDiscovery {
             boolean bootstrap,
             Optional<SeaweedState> inherited,
             RpcChannels channels,
+            MemberRoutes routes,
             ExecutorService threads,
             RandomGenerator random,
             Ticker ticker)
             throws IOException {
         this.channels = channels;
+        this.routes = routes;
         this.threads = threads;
         this.self = address;
         this.peers = peers;
@@ -285,9 +290,10 @@ public final class ClusterDiscovery {
         for (ServerAddress peer : others) {
             threads.execute(() -> {
                 try {
-                    responses.put(
-                            peer,
-                            MasterStatusMessages.status(stub(peer, CALL_TIMEOUT).introduce(introduction)));
+                    MasterStatus status =
+                            MasterStatusMessages.status(stub(peer, CALL_TIMEOUT).introduce(introduction));
+                    routes.learn(status.self());
+                    responses.put(peer, status);
                 } catch (StatusRuntimeException | IllegalArgumentException e) {
                     LOG.debug("{} did not report its status: {}", peer, e.getMessage());
                 } finally {

@@ -82,7 +82,7 @@ public final class RaftMemberChanges implements MemberChanges {
                 "failed to remove " + address.http());
         List<MemberId> after = new ArrayList<>(before);
         after.removeAll(removed);
-        log.get().membership().change(before, after);
+        log.get().changeMembers(before, after);
     }
 
     @Override
@@ -93,7 +93,7 @@ public final class RaftMemberChanges implements MemberChanges {
                     + addresses(log.get().members()));
         }
         if (address.isSameServer(self)) return self;
-        log.get().membership().transferTo(next.getFirst(), TRANSFER_TIMEOUT);
+        log.get().membership().transferTo(log.get().idInLog(next.getFirst()), TRANSFER_TIMEOUT);
         return next.getFirst().address();
     }
 

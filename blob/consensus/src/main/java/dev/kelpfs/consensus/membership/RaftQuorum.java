@@ -1,15 +1,18 @@
 package dev.kelpfs.consensus.membership;
 
 import dev.kelpfs.consensus.bootstrap.AutomaticAdmission;
+import dev.kelpfs.consensus.bootstrap.BootstrapDecision;
 import dev.kelpfs.consensus.bootstrap.ClusterDiscovery;
 import dev.kelpfs.consensus.bootstrap.MemberChanges;
 import dev.kelpfs.consensus.bootstrap.RaftMemberChanges;
 import dev.kelpfs.consensus.bootstrap.StandaloneToRaftMigration;
 import dev.kelpfs.consensus.bootstrap.StoredIdentity;
 import dev.kelpfs.consensus.raft.MemberId;
+import dev.kelpfs.consensus.raft.MemberRoutes;
 import dev.kelpfs.consensus.raft.RaftLog;
 import dev.kelpfs.consensus.raft.RaftSettings;
 import dev.kelpfs.consensus.raft.RaftTransportService;
+import dev.kelpfs.consensus.raft.StoredRaftLog;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.LocalLog;
 import dev.kelpfs.consensus.state.MasterState;
@@ -31,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,9 +47,12 @@ final class RaftQuorum implements MasterQuorum {
 
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final int PEER_CHECK_ROUNDS = 60;
-    private static final String RAFT = "raft";
+    /** A master that has moved announces itself more often, because a peer that restarts forgets the new address. */
+    private static final int MOVED_PEER_CHECK_ROUNDS = 4;
+
+    static final String RAFT = "raft";
     /** Directory that keeps the old log of a master that was removed from the cluster. */
-    private static final String OLD_RAFT = "raft.left";
+    static final String OLD_RAFT = "raft.left";
 
     private final QuorumSetting setting;
     private final PendingLog log;
@@ -54,6 +61,8 @@ final class RaftQuorum implements MasterQuorum {
     private final Thread discoveryThread =
             Thread.ofVirtual().name("kelp-master-search").unstarted(this::runDiscovery);
     private final AutomaticAdmission admission;
+    private final MemberRoutes routes = new MemberRoutes();
+    private final StateDiskWatch diskWatch;
 
     /**
      * This master's identity. After the discovery thread has started, it is the only writer of this field and the
@@ -64,6 +73,8 @@ final class RaftQuorum implements MasterQuorum {
     private volatile ClusterDiscovery discovery;
     private volatile @Nullable RaftLog raft;
     private volatile String failure = "";
+    /** True if this master joined its cluster with another address. */
+    private volatile boolean hasMoved;
     /** Masters in {@code -peers} that belong to another cluster. */
     private volatile List<String> foreignMasters = List.of();
     /** True if the state was migrated from a standalone master whose log had a torn tail after a crash. */
@@ -78,6 +89,8 @@ final class RaftQuorum implements MasterQuorum {
         this.identity = StoredIdentity.open(setting.disk(), setting.directory(), setting.random());
         this.discovery = newDiscovery();
         this.admission = new AutomaticAdmission(setting.peers());
+        this.diskWatch = new StateDiskWatch(
+                setting, isStalled -> routes.setIsolated(isStalled && members().size() > 1));
     }
 
     private ClusterDiscovery newDiscovery() throws IOException {
@@ -92,6 +105,7 @@ final class RaftQuorum implements MasterQuorum {
                         setting.disk(),
                         Objects.requireNonNull(setting.directory().getParent())),
                 setting.channels(),
+                routes,
                 setting.threads(),
                 setting.random(),
                 setting.ticker());
@@ -198,6 +212,7 @@ final class RaftQuorum implements MasterQuorum {
     @Override
     public void start() {
         discoveryThread.start();
+        diskWatch.start();
     }
 
     private void runDiscovery() {
@@ -208,7 +223,7 @@ final class RaftQuorum implements MasterQuorum {
             }
             for (int round = 0; ; round++) {
                 if (!isActiveMember()) rejoinOrLeave(identity.cluster().orElseThrow());
-                else if (round % PEER_CHECK_ROUNDS == 0)
+                else if (round % (hasMoved ? MOVED_PEER_CHECK_ROUNDS : PEER_CHECK_ROUNDS) == 0)
                     checkForeignMasters(identity.cluster().orElseThrow().group());
                 TimeUnit.NANOSECONDS.sleep(CHECK_INTERVAL.toNanos());
             }
@@ -281,15 +296,39 @@ final class RaftQuorum implements MasterQuorum {
 
     private RaftLog openLog(StoredIdentity.Cluster cluster) throws IOException {
         boolean alone = setting.peers().size() == 1;
+        MemberId joinedAs = idInLog(cluster);
+        hasMoved = !joinedAs.equals(self());
+        if (hasMoved) LOG.info("This master has moved from {} to {}", joinedAs.address(), setting.address());
+        routes.learn(self());
         RaftSettings settings = new RaftSettings(
                 setting.directory().resolve(RAFT),
-                self(),
+                joinedAs,
                 cluster.group(),
                 cluster.founders(),
                 setting.election(),
-                alone);
+                alone,
+                routes);
         return RaftLog.open(
                 settings, setting.disk(), setting.ticker(), setting.random(), setting.channels(), raftService);
+    }
+
+    /** Returns this master's id in the Raft log, which contains the address that it joined with. */
+    private MemberId idInLog(StoredIdentity.Cluster cluster) throws IOException {
+        Predicate<MemberId> isSelf = member -> member.incarnation().equals(identity.incarnation());
+        List<MemberId> known = cluster.founders().stream().anyMatch(isSelf)
+                ? cluster.founders()
+                : StoredRaftLog.read(setting.disk(), setting.directory().resolve(RAFT), cluster.group())
+                        .members();
+        return known.stream().filter(isSelf).findFirst().orElse(self());
+    }
+
+    private void learnAddress(Introduction other) {
+        if (!other.hasSelf() || other.getSelf().getIncarnation().equals(identity.incarnation())) return;
+        try {
+            routes.learn(MemberId.of(other.getSelf()));
+        } catch (IllegalArgumentException e) {
+            LOG.warn("A master sent an invalid status: {}", e.getMessage());
+        }
     }
 
     private void useLog(RaftLog opened) {
@@ -318,6 +357,7 @@ final class RaftQuorum implements MasterQuorum {
 
     @Override
     public Introduction handleIntroduction(Introduction other) {
+        learnAddress(other);
         RaftLog opened = raft;
         if (opened == null) return discovery.handleIntroduction(other);
         StoredIdentity.Cluster cluster = identity.cluster().orElseThrow();
@@ -332,7 +372,8 @@ final class RaftQuorum implements MasterQuorum {
                 .setTerm(log.leadership().term())
                 .setLeader(leader());
         List<MemberId> members = opened.membersBeforeAndAfter();
-        (members.isEmpty() ? cluster.founders() : members).forEach(member -> message.addMembers(member.message()));
+        (members.isEmpty() ? cluster.founders() : members)
+                .forEach(member -> message.addMembers(routes.current(member).message()));
         return message.build();
     }
 
@@ -384,6 +425,12 @@ final class RaftQuorum implements MasterQuorum {
     @Override
     public String waitReason() {
         if (!failure.isEmpty()) return failure;
+        String diskProblem = diskWatch.problem();
+        if (!diskProblem.isEmpty()) return diskProblem;
+        RaftLog opened = raft;
+        if (opened != null && leader().isEmpty() && opened.members().contains(self()))
+            return BootstrapDecision.noLeader(
+                    members().stream().map(ServerAddress::http).toList());
         if (!isActiveMember()) return discovery.waitReason();
         return foreignMasters.isEmpty()
                 ? ""
@@ -408,6 +455,7 @@ final class RaftQuorum implements MasterQuorum {
 
     @Override
     public void close() throws IOException {
+        diskWatch.close();
         discoveryThread.interrupt();
         try {
             discoveryThread.join();

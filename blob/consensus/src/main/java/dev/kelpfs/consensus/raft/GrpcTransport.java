@@ -7,7 +7,9 @@ import dev.kelpfs.wire.kelp.RaftMessage;
 import dev.kelpfs.wire.kelp.RaftMessageKind;
 import dev.kelpfs.wire.kelp.RaftTransportGrpc;
 import io.grpc.CallOptions;
+import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import java.io.IOException;
@@ -15,6 +17,8 @@ import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -37,9 +41,14 @@ final class GrpcTransport implements RaftServerRpc {
     /** Timeout for a snapshot chunk, the slowest message. */
     private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(30);
 
+    /** Number of consecutive timeouts after which a connection is replaced. */
+    private static final int MAX_TIMEOUTS = 3;
+
     private final RpcType type;
     private final RaftServer server;
     private final Wiring wiring;
+    /** Number of consecutive calls to each member that timed out; no entry if the last call did not. */
+    private final Map<ByteString, Integer> timeouts = new ConcurrentHashMap<>();
 
     /**
      * The transport's dependencies.
@@ -54,6 +63,7 @@ final class GrpcTransport implements RaftServerRpc {
      */
     record Wiring(
             RpcChannels channels,
+            MemberRoutes routes,
             RaftTransportService service,
             LeadershipLease<RaftPeerId> lease,
             SilenceTolerance tolerance,
@@ -145,16 +155,30 @@ final class GrpcTransport implements RaftServerRpc {
     }
 
     private byte[] call(ByteString peer, RaftMessage request, Duration timeout) throws IOException {
-        ServerAddress to = MemberId.of(RaftPeerId.valueOf(peer)).address();
+        ServerAddress to = wiring.routes.address(RaftPeerId.valueOf(peer));
+        if (wiring.routes.isIsolated()) throw new IOException("not calling " + to + " while this server is isolated");
         ManagedChannel channel = wiring.channels.to(to);
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
         try {
-            return ClientCalls.blockingUnaryCall(channel, RaftTransportGrpc.getExchangeMethod(), options, request)
-                    .getBody()
-                    .toByteArray();
+            RaftMessage reply =
+                    ClientCalls.blockingUnaryCall(channel, RaftTransportGrpc.getExchangeMethod(), options, request);
+            timeouts.remove(peer);
+            return reply.getBody().toByteArray();
         } catch (StatusRuntimeException e) {
             if (Thread.interrupted()) throw new InterruptedIOException("interrupted while calling " + to);
+            if (e.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED) noteTimeout(peer, to, channel);
+            else timeouts.remove(peer);
             throw new IOException("server " + to + " did not respond: " + GrpcStatusText.of(e.getStatus()), e);
         }
+    }
+
+    /**
+     * Replaces a connection that has gone silent. The member may have a new IP address, which only a new connection looks up, and keep-alive would take most of a minute to close the old one.
+     */
+    private void noteTimeout(ByteString peer, ServerAddress address, ManagedChannel channel) {
+        if (channel.getState(false) != ConnectivityState.READY) return;
+        if (timeouts.merge(peer, 1, Integer::sum) < MAX_TIMEOUTS) return;
+        timeouts.remove(peer);
+        wiring.channels.evict(address);
     }
 }

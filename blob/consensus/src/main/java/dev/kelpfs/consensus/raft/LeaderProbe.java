@@ -25,6 +25,7 @@ final class LeaderProbe implements AutoCloseable {
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
     private final RpcChannels channels;
+    private final MemberRoutes routes;
     private final Duration callTimeout;
     private final Consumer<WatchedLeader> onProcessExit;
 
@@ -50,8 +51,10 @@ final class LeaderProbe implements AutoCloseable {
      * @param callTimeout how long the leader may take to respond
      * @param onProcessExit called once, on a separate thread, when the watched leader's process has exited
      */
-    LeaderProbe(RpcChannels channels, Duration callTimeout, Consumer<WatchedLeader> onProcessExit) {
+    LeaderProbe(
+            RpcChannels channels, MemberRoutes routes, Duration callTimeout, Consumer<WatchedLeader> onProcessExit) {
         this.channels = channels;
+        this.routes = routes;
         this.callTimeout = callTimeout;
         this.onProcessExit = onProcessExit;
     }
@@ -66,7 +69,7 @@ final class LeaderProbe implements AutoCloseable {
     }
 
     private ManagedChannel channel(WatchedLeader leader) {
-        return channels.current(MemberId.of(leader.leader).address());
+        return channels.current(routes.address(leader.leader));
     }
 
     /** Stops watching. */
@@ -101,7 +104,7 @@ final class LeaderProbe implements AutoCloseable {
             // Try several times, because an exiting process may drop its connections just before its listening port
             // closes.
             for (int attempt = 0; attempt < ATTEMPTS && isFollowed(leader); attempt++) {
-                if (refusesConnections(MemberId.of(leader.leader).address())) {
+                if (refusesConnections(routes.address(leader.leader))) {
                     onProcessExit.accept(leader);
                     return;
                 }

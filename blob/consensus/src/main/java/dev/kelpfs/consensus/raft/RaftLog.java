@@ -33,11 +33,13 @@ public final class RaftLog implements StateLog {
     private static final int WARM_UP_COMMANDS = 20;
 
     private final RaftReplica<MasterStateMachine> replica;
+    private final MemberRoutes routes;
     private final Ticker ticker;
     private final Thread warmUp =
             Thread.ofPlatform().daemon().name("kelp-raft-warm-up").unstarted(this::warmUp);
 
-    private RaftLog(RaftReplica<MasterStateMachine> replica, Ticker ticker) {
+    private RaftLog(RaftReplica<MasterStateMachine> replica, MemberRoutes routes, Ticker ticker) {
+        this.routes = routes;
         this.replica = replica;
         this.ticker = ticker;
     }
@@ -60,8 +62,10 @@ public final class RaftLog implements StateLog {
                 RaftProperties.MASTERS,
                 (onLeaderChange, onFailure) -> new MasterStateMachine(disk, onLeaderChange, onFailure),
                 bytes(noOp()));
-        RaftLog log =
-                new RaftLog(RaftReplica.open(settings, kind, disk, ticker, random, channels, transportService), ticker);
+        RaftLog log = new RaftLog(
+                RaftReplica.open(settings, kind, disk, ticker, random, channels, transportService),
+                settings.routes(),
+                ticker);
         log.warmUp.start();
         return log;
     }
@@ -130,9 +134,9 @@ public final class RaftLog implements StateLog {
         return replica.progress();
     }
 
-    /** Returns the voting members, as known to this master. */
+    /** Returns the voting members, as known to this master. All methods return members with their current addresses. */
     public List<MemberId> members() {
-        return replica.members();
+        return withCurrentAddresses(replica.members());
     }
 
     /**
@@ -140,16 +144,40 @@ public final class RaftLog implements StateLog {
      * not in this list cannot rejoin automatically.
      */
     public List<MemberId> membersBeforeAndAfter() {
-        return replica.membersBeforeAndAfter();
+        return withCurrentAddresses(replica.membersBeforeAndAfter());
     }
 
     public MemberId self() {
-        return replica.self();
+        return routes.current(replica.self());
     }
 
     /** Returns the other members that have responded, ordered by their latest response, most recent first. */
     public List<MemberId> others() {
-        return replica.others();
+        return withCurrentAddresses(replica.others());
+    }
+
+    private List<MemberId> withCurrentAddresses(List<MemberId> members) {
+        return members.stream().map(routes::current).toList();
+    }
+
+    /** Returns a member's id in the log, which {@link #membership} requires. It differs if the member has moved. */
+    public MemberId idInLog(MemberId member) {
+        return replica.membersBeforeAndAfter().stream()
+                .filter(known -> known.incarnation().equals(member.incarnation()))
+                .findFirst()
+                .orElse(member);
+    }
+
+    /**
+     * Replaces the members; see {@link Membership#change(List, List)}.
+     *
+     * @throws IOException if the change was not committed
+     */
+    public void changeMembers(List<MemberId> before, List<MemberId> after) throws IOException {
+        membership()
+                .change(
+                        before.stream().map(this::idInLog).toList(),
+                        after.stream().map(this::idInLog).toList());
     }
 
     /** Returns the handler for membership and leadership changes, which only the leader can perform. */

@@ -146,6 +146,7 @@ final class RaftReplica<S extends StateMachine> {
         this.hints = new CommitHints();
         GrpcTransport.Wiring wiring = new GrpcTransport.Wiring(
                 channels,
+                settings.routes(),
                 transportService,
                 lease,
                 tolerance,
@@ -164,7 +165,7 @@ final class RaftReplica<S extends StateMachine> {
         this.division = server.getDivision(group);
         FastElection election =
                 new FastElection(server, division, settings.self().id());
-        this.probe = new LeaderProbe(channels, wiring.callTimeout(), exitedLeader -> {
+        this.probe = new LeaderProbe(channels, settings.routes(), wiring.callTimeout(), exitedLeader -> {
             lost = new LostLeader(exitedLeader, ticker.nanos());
             tolerance.leaderExited();
             schedulePoll();
@@ -289,7 +290,11 @@ final class RaftReplica<S extends StateMachine> {
 
     List<MemberProgress> progress() {
         return ReplicationProgress.of(
-                division, settings.self().id(), lease, settings.election().heartbeat());
+                division,
+                settings.routes(),
+                settings.self().id(),
+                lease,
+                settings.election().heartbeat());
     }
 
     /** Returns the voting members, as known to this member. */
@@ -414,6 +419,7 @@ final class RaftReplica<S extends StateMachine> {
         if (failure.isEmpty() && !info.isAlive())
             failure = "its log was closed after a failure; see the preceding log lines for the cause";
         if (!failure.isEmpty()) return new Leadership.Failed(term, failure);
+        if (settings.routes().isIsolated()) return new Leadership.Following(term, Optional.empty());
         if (info.isLeader()) {
             // A leader that has not yet applied all entries from earlier terms has stale state.
             return info.isLeaderReady()
@@ -430,7 +436,7 @@ final class RaftReplica<S extends StateMachine> {
                 term,
                 leader == null
                         ? Optional.<ServerAddress>empty()
-                        : Optional.of(MemberId.of(leader).address()));
+                        : Optional.of(settings.routes().address(leader)));
     }
 
     /**

@@ -17,9 +17,26 @@ import java.util.UUID;
  *     is opened
  */
 public record RaftSettings(
-        Path directory, MemberId self, UUID group, List<MemberId> founders, ElectionTimeout election, boolean alone) {
+        Path directory,
+        MemberId self,
+        UUID group,
+        List<MemberId> founders,
+        ElectionTimeout election,
+        boolean alone,
+        MemberRoutes routes) {
     public RaftSettings {
         founders = List.copyOf(founders);
+    }
+
+    /** Creates settings for a group whose members keep their addresses. */
+    public RaftSettings(
+            Path directory,
+            MemberId self,
+            UUID group,
+            List<MemberId> founders,
+            ElectionTimeout election,
+            boolean alone) {
+        this(directory, self, group, founders, election, alone, new MemberRoutes());
     }
 
     /** Creates settings in which the master is considered alone if it is the sole founder. */

@@ -30,7 +30,11 @@ final class ReplicationProgress {
      * @param heartbeat the maximum interval between a leader's calls to a follower
      */
     static List<MemberProgress> of(
-            RaftServer.Division division, RaftPeerId self, LeadershipLease<RaftPeerId> lease, Duration heartbeat) {
+            RaftServer.Division division,
+            MemberRoutes routes,
+            RaftPeerId self,
+            LeadershipLease<RaftPeerId> lease,
+            Duration heartbeat) {
         DivisionInfo info = division.getInfo();
         Map<RaftPeerId, Follower> followers = info.isLeader() ? followers(division, info) : Map.of();
         List<MemberProgress> members = new ArrayList<>();
@@ -46,7 +50,7 @@ final class ReplicationProgress {
             Optional<Duration> silent = follower.map(
                     state -> lease.silence(id, info.getCurrentTerm()).orElse(state.silent));
             members.add(new MemberProgress(
-                    MemberId.of(id).address(), leads, LeaderContact.of(leads, silent, heartbeat), lagEntries, silent));
+                    routes.address(id), leads, LeaderContact.of(leads, silent, heartbeat), lagEntries, silent));
         }
         return members;
     }

@@ -9,8 +9,8 @@ public final class CorruptStateException extends IOException {
 
     public CorruptStateException(Path file, long offset, String reason) {
         super(file + " is corrupt at offset " + offset + ": " + reason
-                + "; the master will not start, because it could allocate duplicate ids. Restore the file, or move"
-                + " the directory away; a new cluster will then adopt the volumes and allocate ids well above the"
+                + "; the master will not start, because it could allocate duplicate ids. Restore the directory and run"
+                + " weed master.recover, or move the directory away; a new cluster will then adopt the volumes and allocate ids well above the"
                 + " existing ones");
     }
 }

@@ -37,7 +37,7 @@ class LeaderProbeTest {
         try (ExecutorService handlers = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, handlers);
                 RpcChannels channels = new RpcChannels(runtime);
-                LeaderProbe probe = new LeaderProbe(channels, Duration.ofSeconds(10), gone::add)) {
+                LeaderProbe probe = new LeaderProbe(channels, new MemberRoutes(), Duration.ofSeconds(10), gone::add)) {
             RpcServer server = serve(runtime, 0);
             ServerAddress address = new ServerAddress("127.0.0.1", 1, server.port());
             probe.follow(new WatchedLeader(new MemberId(address, "first").id(), 1));

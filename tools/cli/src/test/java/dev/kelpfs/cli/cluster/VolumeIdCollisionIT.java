@@ -107,7 +107,7 @@ class VolumeIdCollisionIT {
                     "volume.fix.replication -apply",
                     "volume.check.disk -apply",
                     "volume.merge -volumeId=7",
-                    "ec.encode -volumeId=7");
+                    "ec.encode -volumeId=7 -force");
             old.assertReadableAs(7);
             later.assertReadableAs(7);
 
@@ -147,13 +147,15 @@ class VolumeIdCollisionIT {
         try (InProcessCluster cluster = new InProcessCluster(directory, InProcessCluster.NO_REPAIR)) {
             Seven old = new Seven(cluster.startServer("old", "r1"), 1, "11111111").create(cluster);
             awaitOutput(cluster, "volume.list", "hdd(volume:1/");
-            ShellResult encoded = cluster.shell("lock; ec.encode -volumeId=7");
+            ShellResult encoded = cluster.shell("lock; ec.encode -volumeId=7 -force");
             assertThat(encoded.succeeded()).as(encoded.err()).isTrue();
             Seven later = new Seven(cluster.startServer("new", "r1"), 1, "22222222").create(cluster);
             Await.until(
                     "ec.encode sees both",
                     Await.MAX_TIMEOUT,
-                    () -> cluster.shell("lock; ec.encode -volumeId=7").err().contains(COLLISION));
+                    () -> cluster.shell("lock; ec.encode -volumeId=7 -force")
+                            .err()
+                            .contains(COLLISION));
             old.assertReadableAs(7);
             later.assertReadableAs(7);
         }

@@ -1,0 +1,246 @@
+package dev.kelpfs.master;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.kelpfs.consensus.membership.MasterRecovery;
+import dev.kelpfs.consensus.raft.RaftSettings.ElectionTimeout;
+import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.Ticker;
+import dev.kelpfs.disk.Disk;
+import dev.kelpfs.disk.DiskFile;
+import dev.kelpfs.disk.forwarding.ForwardingDisk;
+import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.testkit.Await;
+import dev.kelpfs.testkit.TestDirectories;
+import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.wire.master.AssignRequest;
+import dev.kelpfs.wire.master.RaftListClusterServersRequest;
+import dev.kelpfs.wire.master.RaftRemoveServerRequest;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Executes the runbooks for masters in docs/recovery.md. */
+@ExtendWith(TestDirectories.class)
+class MasterDisastersIT {
+    private static final ElectionTimeout ELECTION = ElectionTimeout.from(Duration.ofMillis(500));
+    private static final int[] ALONE = {};
+
+    @Test
+    void restoredMasterAssignsNoIdTwice(TestDirectory directory) throws Exception {
+        try (ThreeMasters masters = new ThreeMasters(directory)) {
+            assertThatThrownBy(() -> recover(masters, RealDisk.create(), 0, 0))
+                    .hasMessageContaining("holds no cluster state");
+            masters.start(0, 0, ALONE);
+            String cluster = masters.clusterId(0);
+            masters.stop(0);
+            copy(masters.directoryOf(0, 0), masters.directoryOf(0, 1));
+            masters.start(0, 0, ALONE);
+            FileId before = assignOnNewServer(masters, "v1");
+            masters.stop(0);
+
+            recover(masters, RealDisk.create(), 0, 1);
+            masters.start(0, 1, ALONE);
+            assertSkipped(before, assignOnNewServer(masters, "v2"));
+            assertThat(masters.clusterId(0)).isEqualTo(cluster);
+        }
+    }
+
+    @Test
+    void oneSurvivorRecoversTheCluster(TestDirectory directory) throws Exception {
+        try (ThreeMasters masters = new ThreeMasters(directory, ELECTION)) {
+            for (int i = 0; i < 3; i++) masters.start(i, 0);
+            FileId before = assignOnNewServer(masters, "v1");
+            int survivor = masters.leader();
+            String cluster = masters.clusterId(survivor);
+            int[] lost = IntStream.range(0, 3).filter(i -> i != survivor).toArray();
+            masters.stop(survivor);
+            assertThatThrownBy(() -> recover(masters, RealDisk.create(), survivor, 0))
+                    .hasMessageContaining("would split the cluster");
+            for (int i : lost) masters.stop(i);
+            for (int i = 0; i < 3; i++) masters.start(i, i == survivor ? 0 : 1);
+            for (int i = 0; i < 3; i++) awaitStatus(masters, i, "weed master.recover");
+            masters.stop(survivor);
+
+            // The command may crash at any point, and is then run again.
+            for (int step = 1; ; step++) {
+                CrashingDisk disk = new CrashingDisk(RealDisk.create(), step);
+                try {
+                    recover(masters, disk, survivor, 0);
+                    break;
+                } catch (IOException e) {
+                    assertThat(disk.hasCrashed()).as("%s", e).isTrue();
+                }
+            }
+            masters.start(survivor, 0);
+            awaitMembers(masters, 0, 1, 2);
+            assertThat(masters.get(masters.leader(), "/dir/lookup?volumeId=" + before.volume())
+                            .body())
+                    .doesNotContain("not found");
+            masters.stop(survivor);
+            assertSkipped(before, assignOnNewServer(masters, "v2"));
+            assertThat(masters.clusterId(masters.leader())).isEqualTo(cluster);
+        }
+    }
+
+    @Test
+    void mastersContinueAtNewAddresses(TestDirectory directory) throws Exception {
+        try (ThreeMasters masters = new ThreeMasters(directory, ELECTION)) {
+            // Grow from one master, so that the cluster has both a founder and members that joined later.
+            masters.start(0, 0, ALONE);
+            FileId before = assignOnNewServer(masters, "v1");
+            String cluster = masters.clusterId(0);
+            masters.start(1, 0);
+            masters.start(2, 0);
+            awaitMembers(masters, 0, 1, 2);
+            for (int i = 0; i < 3; i++) masters.stop(i);
+            for (int i = 0; i < 3; i++) masters.move(i, 0);
+            for (int i = 0; i < 3; i++) masters.start(i, 0);
+
+            awaitMembers(masters, 0, 1, 2);
+            assertThat(assignOnNewServer(masters, "v2").key().bits())
+                    .isGreaterThan(before.key().bits());
+            masters.transferLeadership(0, 1);
+            awaitStatus(masters, 0, "\"Leader\":\"" + masters.address(1).http());
+            Await.until("a moved master is removed", ThreeMasters.LIMIT, () -> {
+                if (members(masters).size() == 2) return true;
+                masters.grpc(0)
+                        .raftRemoveServer(RaftRemoveServerRequest.newBuilder()
+                                .setId(masters.address(2).http())
+                                .setForce(true)
+                                .build());
+                return false;
+            });
+            assertThat(masters.clusterId(1)).isEqualTo(cluster);
+        }
+    }
+
+    @Test
+    void leaderWithHangingDiskStepsDown(TestDirectory directory) throws Exception {
+        FreezableDisk disk = new FreezableDisk();
+        try (ThreeMasters masters = new ThreeMasters(directory, ELECTION)) {
+            masters.startOn(disk, 0, 0, 0, 1, 2);
+            masters.start(1, 0);
+            masters.start(2, 0);
+            masters.transferLeadership(1, 0);
+            try {
+                disk.isFrozen = true;
+                Await.until("a write hangs", ThreeMasters.LIMIT, () -> disk.isHanging);
+                masters.advanceTicker(0, Duration.ofSeconds(20));
+                awaitStatus(masters, 0, "has been hanging");
+                Await.until("another master leads", ThreeMasters.LIMIT, () -> masters.leader() != 0);
+                assignOnNewServer(masters, "v1");
+            } finally {
+                disk.thawed.countDown();
+            }
+            awaitMembers(masters, 0, 1, 2);
+        }
+    }
+
+    /** A disk on which opening a file for writing can hang. */
+    private static final class FreezableDisk extends ForwardingDisk {
+        final CountDownLatch thawed = new CountDownLatch(1);
+        volatile boolean isFrozen;
+        volatile boolean isHanging;
+
+        FreezableDisk() {
+            super(RealDisk.create());
+        }
+
+        @Override
+        public DiskFile open(Path path, Open how) throws IOException {
+            if (isFrozen && how != Open.READ) {
+                isHanging = true;
+                try {
+                    thawed.await();
+                } catch (InterruptedException e) {
+                    throw new InterruptedIOException();
+                }
+            }
+            return super.open(path, how);
+        }
+    }
+
+    private static void recover(ThreeMasters masters, Disk disk, int index, int generation) throws IOException {
+        try (RpcChannels channels = new RpcChannels(masters.rpc)) {
+            new MasterRecovery(masters.stateOf(index, generation), disk, Ticker.system(), new SecureRandom(), channels)
+                    .run(MasterRecovery.SKIPPED_VOLUME_IDS);
+        }
+    }
+
+    private static void assertSkipped(FileId before, FileId after) {
+        assertThat(after.volume().value()).isGreaterThan(MasterRecovery.SKIPPED_VOLUME_IDS);
+        assertThat(after.key().bits()).isGreaterThan(before.key().bits() + (1L << 32));
+    }
+
+    /** Assigns a file id in a new volume on a new server. */
+    private static FileId assignOnNewServer(ThreeMasters masters, String name) throws Exception {
+        try (FakeVolumeServer server = new FakeVolumeServer(masters.rpc, name, "dc1", name, 20)) {
+            AssignRequest request = AssignRequest.newBuilder()
+                    .setCount(1)
+                    .setCollection(name)
+                    .setDataCenter("dc1")
+                    .setRack(name)
+                    .build();
+            int[] connectedTo = {-1};
+            return Await.value("a file id is assigned", ThreeMasters.LIMIT, () -> {
+                if (connectedTo[0] != masters.leader()) connectedTo[0] = masters.connectToLeader(server);
+                try {
+                    return Optional.of(
+                                    masters.grpc(connectedTo[0]).assign(request).getFid())
+                            .filter(id -> !id.isEmpty())
+                            .map(FileId::parse);
+                } catch (StatusRuntimeException e) {
+                    connectedTo[0] = -1;
+                    return Optional.<FileId>empty();
+                }
+            });
+        }
+    }
+
+    private static void awaitStatus(ThreeMasters masters, int index, String text) throws InterruptedException {
+        Await.until(
+                "master " + index + " reports " + text,
+                ThreeMasters.LIMIT,
+                () -> masters.get(index, "/cluster/status").body().contains(text));
+    }
+
+    private static List<String> members(ThreeMasters masters) throws InterruptedException {
+        return masters
+                .grpc(masters.leader())
+                .raftListClusterServers(RaftListClusterServersRequest.getDefaultInstance())
+                .getClusterServersList()
+                .stream()
+                .map(member -> member.getAddress())
+                .toList();
+    }
+
+    private static void awaitMembers(ThreeMasters masters, int... indexes) throws InterruptedException {
+        for (int i : indexes) {
+            Await.until(
+                    "master " + i + " is an active member",
+                    ThreeMasters.LIMIT,
+                    () -> members(masters).contains(masters.address(i).grpc())
+                            && !masters.get(i, "/cluster/status").body().contains("WaitsFor"));
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) Files.copy(file, to.resolve(from.relativize(file)));
+        }
+    }
+}

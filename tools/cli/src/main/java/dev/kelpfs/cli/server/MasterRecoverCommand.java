@@ -1,0 +1,103 @@
+package dev.kelpfs.cli.server;
+
+import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.ExitCode;
+import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.ProcessContext;
+import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.cli.tool.ClusterAccess;
+import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.consensus.membership.MasterRecovery;
+import dev.kelpfs.core.config.ConfigurationException;
+import dev.kelpfs.core.config.LocalPath;
+import dev.kelpfs.flags.Flag;
+import dev.kelpfs.flags.FlagTable;
+import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.rpc.RpcRuntime;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** The {@code weed master.recover} command. Specific to Kelp. */
+public final class MasterRecoverCommand implements Command {
+    private static final int MAX_PORT = 65_535;
+    private static final int MAX_SKIPPED_IDS = 100_000_000;
+    private static final FlagTable FLAGS = FlagTable.of(List.of(
+            Flag.text("mdir", "", "-mdir of the stopped master; for weed server, its -dir"),
+            Flag.integer("port", 9333, "HTTP port of the stopped master"),
+            Flag.integer(
+                    "skipVolumeIds",
+                    MasterRecovery.SKIPPED_VOLUME_IDS,
+                    "volume ids to skip; must exceed the number of volumes created since the state was current")));
+
+    @Override
+    public String name() {
+        return "master.recover";
+    }
+
+    @Override
+    public String example() {
+        return "-mdir=/data -port=9333";
+    }
+
+    @Override
+    public String summary() {
+        return "recover a cluster from one master's state, or from a backup of it";
+    }
+
+    @Override
+    public String description() {
+        return """
+                Run this on a stopped master after restoring its directory from a backup, or when a majority of the
+                masters has permanently lost its state. The master becomes the only member, and volume ids and file keys
+                skip ahead so that none is assigned twice. Then start it with its usual flags, and the other masters
+                with empty directories. Run it on one master only.""";
+    }
+
+    @Override
+    public FlagTable flags() {
+        return FLAGS;
+    }
+
+    @Override
+    public boolean isQuiet() {
+        return true;
+    }
+
+    @Override
+    public ExitCode run(Invocation invocation) throws StartException {
+        ToolRun tool = new ToolRun(invocation, name());
+        ProcessContext context = invocation.context();
+        return tool.run(() -> {
+            String directory = invocation.flags().text("mdir");
+            if (directory.isEmpty()) throw new InvalidArgumentsException("-mdir is required");
+            int port = positive(invocation, "port", MAX_PORT);
+            int skipped = positive(invocation, "skipVolumeIds", MAX_SKIPPED_IDS);
+            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                    RpcRuntime runtime = RpcRuntime.start(1, threads);
+                    RpcChannels channels =
+                            new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage))) {
+                MasterRecovery.Result result = new MasterRecovery(
+                                MasterRecovery.stateDirectory(LocalPath.of(directory), port),
+                                context.disk().get(),
+                                context.ticker(),
+                                context.random().get(),
+                                channels)
+                        .run(skipped);
+                context.out()
+                        .println("recovered cluster " + result.clusterId() + "; new volume ids start above "
+                                + result.highestVolumeId());
+                return true;
+            } catch (ConfigurationException e) {
+                throw new InvalidArgumentsException(String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    private static int positive(Invocation invocation, String flag, int max) throws InvalidArgumentsException {
+        long value = invocation.flags().integer(flag);
+        if (value >= 1 && value <= max) return (int) value;
+        throw new InvalidArgumentsException("-" + flag + " must be between 1 and " + max + ", got " + value);
+    }
+}
