@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record DataDirectorySettings(Path path, DiskType diskType, int maxVolumes, MinFree minFree, List<String> tags) {
     /** Default number of volume slots. */
-    public static final int DEFAULT_MAX_VOLUMES = 8;
+    public static final int DEFAULT_MAX_VOLUMES = 0;
 
     public DataDirectorySettings {
         tags = List.copyOf(tags);

@@ -92,7 +92,7 @@ public final class RunningServer implements AutoCloseable {
     public static RunningServer start(Path directory, UnaryOperator<VolumeServerConfig> change, Disk disk)
             throws IOException {
         VolumeServerConfig config = VolumeServerConfig.defaults(
-                        "127.0.0.1", List.of(DataDirectorySettings.of(directory)))
+                        "127.0.0.1", List.of(DataDirectorySettings.of(directory).withMaxVolumes(8)))
                 .withListeners(Listeners.ephemeral("127.0.0.1"))
                 .withMasters(List.of())
                 .withPreStop(Duration.ZERO);
