@@ -73,12 +73,14 @@ public final class CollisionReports {
         } catch (ExecutionException | TimeoutException e) {
             LOG.debug("The comparison of surplus replicas has not finished", e);
         }
-        synchronized (this) {
-            return suspects.stream()
-                    .flatMap(suspect -> verdicts.getOrDefault(suspect, Optional.empty()).stream())
-                    .limit(MAX_REPORTED)
-                    .toList();
-        }
+        return suspects.stream()
+                .flatMap(suspect -> verdict(suspect).stream())
+                .limit(MAX_REPORTED)
+                .toList();
+    }
+
+    private synchronized Optional<String> verdict(Suspect suspect) {
+        return verdicts.getOrDefault(suspect, Optional.empty());
     }
 
     private static boolean isSuspect(ReplicatedVolume volume) {
