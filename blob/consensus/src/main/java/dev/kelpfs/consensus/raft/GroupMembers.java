@@ -3,6 +3,7 @@ package dev.kelpfs.consensus.raft;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -26,14 +27,12 @@ public record GroupMembers(List<MemberId> voters, List<MemberId> learners) {
     }
 
     /**
-     * Returns the members after one has joined. It takes the place of any member at its address, whose state was lost,
-     * and of its own former address.
+     * Returns the members after one has joined. It takes the place of any member at its address, whose state was lost.
      * A second member does not vote until a third joins, because two voters stop when either of them fails.
      */
     public GroupMembers with(MemberId joiner) {
         if (all().contains(joiner)) return this;
-        Predicate<MemberId> isKept = member -> !member.address().equals(joiner.address())
-                && !member.incarnation().equals(joiner.incarnation());
+        Predicate<MemberId> isKept = member -> !member.address().equals(joiner.address());
         List<MemberId> newVoters =
                 new ArrayList<>(voters.stream().filter(isKept).toList());
         List<MemberId> newLearners =
@@ -45,6 +44,13 @@ public record GroupMembers(List<MemberId> voters, List<MemberId> learners) {
             newLearners.clear();
         }
         return new GroupMembers(newVoters, newLearners);
+    }
+
+    /** Returns the members with each one replaced. */
+    public GroupMembers map(UnaryOperator<MemberId> replacement) {
+        return new GroupMembers(
+                voters.stream().map(replacement).toList(),
+                learners.stream().map(replacement).toList());
     }
 
     /** Returns the members without the given one. */

@@ -46,9 +46,11 @@ final class ReplicaCalls {
     private final RaftServer.Division division;
     private final RaftPeerId self;
     private final RpcChannels channels;
+    private final MemberRoutes routes;
     private final InstantSource clock;
 
-    ReplicaCalls(RaftReplica<?> replica, RpcChannels channels, InstantSource clock) {
+    ReplicaCalls(RaftReplica<?> replica, RpcChannels channels, MemberRoutes routes, InstantSource clock) {
+        this.routes = routes;
         this.replica = replica;
         this.division = replica.division();
         this.self = replica.self().id();
@@ -90,7 +92,7 @@ final class ReplicaCalls {
                 .withExecutor(Runnable::run);
         // The call serves many requests, so it must not be cancelled along with the one that happened to start it.
         Context.ROOT.run(() -> ClientCalls.asyncUnaryCall(
-                channels.to(MemberId.of(receiver).address()).newCall(method, options), request, new StreamObserver<>() {
+                channels.to(routes.address(receiver)).newCall(method, options), request, new StreamObserver<>() {
                     @Override
                     public void onNext(CommitPoint point) {
                         response.complete(point);

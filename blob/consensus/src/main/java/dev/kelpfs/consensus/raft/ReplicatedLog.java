@@ -66,6 +66,7 @@ public final class ReplicatedLog implements AutoCloseable {
             RaftLeaderService leaderCalls) {}
 
     private final RaftReplica<CheckpointStateMachine> replica;
+    private final MemberRoutes routes;
     private final ReplicaCalls calls;
     private final Environment environment;
     /** Calls to the leader that are in flight. They are abandoned when the leader changes, since it may be frozen. */
@@ -78,11 +79,12 @@ public final class ReplicatedLog implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile boolean isInOutage;
 
-    private ReplicatedLog(RaftReplica<CheckpointStateMachine> replica, Environment environment) {
+    private ReplicatedLog(RaftReplica<CheckpointStateMachine> replica, MemberRoutes routes, Environment environment) {
+        this.routes = routes;
         this.replica = replica;
         this.environment = environment;
         replica.state().keepSnapshotWhile(replica::isSendingSnapshot);
-        this.calls = new ReplicaCalls(replica, environment.channels, environment.clock);
+        this.calls = new ReplicaCalls(replica, environment.channels, routes, environment.clock);
     }
 
     /**
@@ -107,6 +109,7 @@ public final class ReplicatedLog implements AutoCloseable {
                         environment.random,
                         environment.channels,
                         environment.transport),
+                settings.routes(),
                 environment);
         environment.leaderCalls.open(log.calls);
         log.onLeadership(_ -> log.inFlight.forEach(call -> call.cancel(false)));
@@ -183,7 +186,7 @@ public final class ReplicatedLog implements AutoCloseable {
                     if (!leader.equals(replica.division().getInfo().getLeaderId())) continue;
                     return learn(leader, response.get(remaining, TimeUnit.NANOSECONDS));
                 } catch (ExecutionException | TimeoutException | CancellationException e) {
-                    problem = "leader " + MemberId.of(leader).address().http() + " did not confirm the request";
+                    problem = "leader " + routes.address(leader).http() + " did not confirm the request";
                 } finally {
                     inFlight.remove(response);
                 }
@@ -213,8 +216,7 @@ public final class ReplicatedLog implements AutoCloseable {
 
     /** Returns the leader that this member currently follows or is, or empty during an election. */
     public Optional<ServerAddress> leader() {
-        return Optional.ofNullable(replica.division().getInfo().getLeaderId())
-                .map(leader -> MemberId.of(leader).address());
+        return Optional.ofNullable(replica.division().getInfo().getLeaderId()).map(routes::address);
     }
 
     /** Returns this member's current term. */
@@ -227,7 +229,7 @@ public final class ReplicatedLog implements AutoCloseable {
         replica.onLeadership(listener);
     }
 
-    /** Returns the members, as known to this one. */
+    /** Returns the members as known to this one, with the addresses that they joined with. */
     public GroupMembers members() {
         return new GroupMembers(replica.members(), replica.learners());
     }

@@ -2,7 +2,6 @@ package dev.kelpfs.consensus.raft;
 
 import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.SnapshotFile;
-import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
@@ -27,10 +26,10 @@ import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.util.SizeInBytes;
 
-/** Reads a master's Raft log while it is not open. Never modifies it. Not thread-safe. */
+/** Reads a member's Raft log while it is not open. Never modifies it. Not thread-safe. */
 public final class StoredRaftLog {
     private static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.[0-9]+_([0-9]+)");
-    private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf(2L * StateLog.MAX_COMMAND_BYTES);
+    private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf(2L * ReplicatedLog.MAX_COMMAND_BYTES);
 
     private final Disk disk;
     private final Path directory;
@@ -93,6 +92,12 @@ public final class StoredRaftLog {
     private static Stream<MemberId> members(RaftConfigurationProto configuration) {
         return Stream.concat(configuration.getPeersList().stream(), configuration.getOldPeersList().stream())
                 .map(peer -> MemberId.of(RaftPeerId.valueOf(peer.getId())));
+    }
+
+    /** Applies the entries that a state lacks, committed or not, up to the first missing one. */
+    public void replay(DurableState state) throws IOException {
+        for (long index = state.appliedIndex() + 1; entries.containsKey(index); index++)
+            CheckpointStateMachine.apply(entries.get(index), state);
     }
 
     /**

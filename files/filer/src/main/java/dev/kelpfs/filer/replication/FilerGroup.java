@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.consensus.raft.MemberId;
+import dev.kelpfs.consensus.raft.MemberRoutes;
 import dev.kelpfs.consensus.raft.RaftSettings;
 import dev.kelpfs.consensus.raft.ReplicatedLog;
 import dev.kelpfs.core.PeriodicTask;
@@ -22,7 +23,6 @@ import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.FilerGroupStatus;
 import dev.kelpfs.wire.kelp.FilerMembership;
 import dev.kelpfs.wire.kelp.JoinFilerGroupRequest;
-import dev.kelpfs.wire.kelp.RaftMember;
 import dev.kelpfs.wire.kelp.RegisteredFiler;
 import io.grpc.Status;
 import io.grpc.StatusException;
@@ -170,11 +170,7 @@ public final class FilerGroup implements AutoCloseable {
         started = new Started(self, namespace, task);
         checkedNanos = sweptNanos = waitingNanos = ticker.nanos();
         if (stored.isPresent()) {
-            RaftMember moved = stored.get().getMember().toBuilder()
-                    .setAddress(self.withBothPorts())
-                    .build();
-            FilerMembership membership =
-                    stored.get().toBuilder().setMember(moved).build();
+            FilerMembership membership = stored.get();
             Optional<String> fenced = fenced(membership);
             if (fenced.isPresent()) throw new IOException(fenced.get());
             file.write(membership);
@@ -227,7 +223,7 @@ public final class FilerGroup implements AutoCloseable {
         if (ticker.since(checkedNanos).compareTo(MEMBER_INTERVAL) < 0) return;
         checkedNanos = ticker.nanos();
         try {
-            if (!current.reconcile(current.log.members().all())) parts.fatal.accept(fencedMessage());
+            if (!current.reconcile(current.members().all())) parts.fatal.accept(fencedMessage());
         } catch (KelpException e) {
             LOG.debug("failed to check the filer group at the masters", e);
         }
@@ -348,7 +344,7 @@ public final class FilerGroup implements AutoCloseable {
         reportWaiting("this filer has no metadata leader. Start a majority of its group, or run weed filer.recover if"
                 + " that majority is permanently gone");
         Set<String> others = new LinkedHashSet<>();
-        current.log.members().all().forEach(known -> others.add(known.address().withBothPorts()));
+        current.members().all().forEach(known -> others.add(known.address().withBothPorts()));
         try {
             others.addAll(records.read().getMembersList());
         } catch (KelpException e) {
@@ -392,15 +388,23 @@ public final class FilerGroup implements AutoCloseable {
 
     private GroupMember openLog(FilerMembership membership, Replica replica) throws IOException {
         MemberId self = MemberId.of(membership.getMember());
+        MemberRoutes routes = new MemberRoutes();
+        routes.learn(new MemberId(started().self, self.incarnation()));
         RaftSettings settings = new RaftSettings(
                 file.log(),
                 self,
                 UUID.fromString(membership.getRaftGroup()),
                 membership.getIsFounder() ? List.of(self) : List.of(),
                 RaftSettings.ElectionTimeout.DEFAULT,
-                membership.getIsFounder() && stored.isEmpty());
+                membership.getIsFounder() && stored.isEmpty(),
+                routes);
         GroupMember opened = new GroupMember(
-                membership, RaftStore.open(settings, replica, parts.store, parts.raft), records, ticker, parts.fatal);
+                membership,
+                RaftStore.open(settings, replica, parts.store, parts.raft),
+                routes,
+                records,
+                ticker,
+                parts.fatal);
         member = opened;
         placed.complete(null);
         return opened;

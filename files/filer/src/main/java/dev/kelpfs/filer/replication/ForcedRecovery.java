@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
@@ -104,7 +105,12 @@ public final class ForcedRecovery implements AutoCloseable {
         // The store is not synced with every commit, so after a power loss only the log has the latest changes.
         Optional<FilerMembership> membership = file.read();
         if (membership.isPresent() && Replica.isReplica(store)) {
-            RaftStore.replay(file.log(), log.replicate(FilerGroup.identity(membership.get())), store, file.disk());
+            RaftStore.replay(
+                    file.log(),
+                    UUID.fromString(membership.get().getRaftGroup()),
+                    log.replicate(FilerGroup.identity(membership.get())),
+                    store,
+                    file.disk());
             store.sync();
         }
         file.delete();

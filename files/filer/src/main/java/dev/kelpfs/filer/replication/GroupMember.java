@@ -3,6 +3,7 @@ package dev.kelpfs.filer.replication;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.raft.GroupMembers;
 import dev.kelpfs.consensus.raft.MemberId;
+import dev.kelpfs.consensus.raft.MemberRoutes;
 import dev.kelpfs.consensus.raft.ReplicatedLog;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.MemberProgress;
@@ -12,14 +13,20 @@ import dev.kelpfs.wire.kelp.FilerGroupMember;
 import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.FilerGroupStatus;
 import dev.kelpfs.wire.kelp.FilerMembership;
+import dev.kelpfs.wire.kelp.RaftMember;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,11 +38,15 @@ import org.slf4j.LoggerFactory;
 final class GroupMember implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
     private static final Duration ADMISSION_BACKOFF = Duration.ofSeconds(1);
+    private static final int MAX_MOVED = 64;
 
     final FilerMembership membership;
     final ReplicatedLog log;
 
+    private final MemberRoutes routes;
+    /** This member, with its current address. */
     private final MemberId self;
+
     private final GroupRecords records;
     private final Ticker ticker;
     /** Held during a membership change. */
@@ -56,14 +67,16 @@ final class GroupMember implements AutoCloseable {
     GroupMember(
             FilerMembership membership,
             ReplicatedLog log,
+            MemberRoutes routes,
             GroupRecords records,
             Ticker ticker,
             Consumer<String> fatal) {
         this.ticker = ticker;
         this.membership = membership;
         this.log = log;
+        this.routes = routes;
         this.records = records;
-        this.self = MemberId.of(membership.getMember());
+        this.self = routes.current(MemberId.of(membership.getMember()));
         log.onLeadership(leadership -> {
             if (leadership instanceof Leadership.Failed(var _, var reason) && !isClosed)
                 fatal.accept("this filer has stopped replicating metadata: " + reason);
@@ -86,13 +99,26 @@ final class GroupMember implements AutoCloseable {
         return lastLeader;
     }
 
+    /** Returns the members with their current addresses. */
+    GroupMembers members() {
+        return log.members().map(routes::current);
+    }
+
+    /** Changes the members, which the log knows by the addresses that they joined with. */
+    private void changeMembers(GroupMembers before, GroupMembers after, List<MemberId> joiners) throws IOException {
+        Map<String, MemberId> ids = new HashMap<>();
+        Stream.concat(joiners.stream(), log.members().all().stream()).forEach(id -> ids.put(id.incarnation(), id));
+        UnaryOperator<MemberId> inLog = member -> ids.getOrDefault(member.incarnation(), member);
+        log.changeMembers(before.map(inLog), after.map(inLog));
+    }
+
     boolean isLeader() {
         return log.leadership() instanceof Leadership.Leading;
     }
 
     /** Returns whether this filer is in contact with a leader that lists it as a member. */
     boolean isAdmitted() {
-        GroupMembers members = log.members();
+        GroupMembers members = members();
         return log.leader().isPresent()
                 && !members.voters().isEmpty()
                 && members.all().contains(self);
@@ -106,6 +132,7 @@ final class GroupMember implements AutoCloseable {
     boolean reconcile(List<MemberId> members) throws IOException {
         FilerGroupRecord record = records.read();
         if (record.getEpoch() > membership.getEpoch()) return false;
+        if (exchangeAddresses(record)) record = records.read();
         FilerGroupRecord expected = record.toBuilder()
                 .setStore(membership.getStore())
                 .setEpoch(membership.getEpoch())
@@ -123,17 +150,43 @@ final class GroupMember implements AutoCloseable {
         return true;
     }
 
+    /**
+     * Learns where the other members have moved, and publishes where this one has. That needs no quorum, so the whole
+     * group can change its addresses at once.
+     *
+     * @return whether this member tried to update the record
+     */
+    private boolean exchangeAddresses(FilerGroupRecord record) throws IOException {
+        RaftMember published = membership.getMember();
+        List<RaftMember> moved = new ArrayList<>();
+        for (RaftMember member : record.getMovedList()) {
+            if (member.getIncarnation().equals(self.incarnation())) {
+                published = member;
+            } else {
+                routes.learn(MemberId.of(member));
+                moved.add(member);
+            }
+        }
+        if (published.equals(self.message())) return false;
+        moved.add(self.message());
+        // The oldest entries belong to members that are long gone; a running member would publish its own again.
+        List<RaftMember> latest = moved.subList(Math.max(0, moved.size() - MAX_MOVED), moved.size());
+        records.replace(record.toBuilder().clearMoved().addAllMoved(latest).build());
+        return true;
+    }
+
     /** Starts admitting a filer if this member leads. The joiner repeats its request until it is admitted. */
-    void admit(MemberId joiner) {
-        if (!isLeader() || admitting(joiner).equals(log.members()) || !changing.tryAcquire()) return;
+    void admit(MemberId id) {
+        MemberId joiner = routes.current(id);
+        if (!isLeader() || admitting(joiner).equals(members()) || !changing.tryAcquire()) return;
         Thread.ofVirtual().name("kelp-filer-admission").start(() -> {
             try {
-                GroupMembers before = log.members();
+                GroupMembers before = members();
                 GroupMembers after = admitting(joiner);
                 // Tell the masters first, so that the joiner is never mistaken for a new cluster if it loses its disk.
                 if (!reconcile(after.all())) return;
                 LOG.info("adding filer {} to the group", joiner.address().http());
-                log.changeMembers(before, after);
+                changeMembers(before, after, List.of(id));
                 logMembers(after);
             } catch (IOException | RuntimeException e) {
                 if (!isClosed)
@@ -151,7 +204,7 @@ final class GroupMember implements AutoCloseable {
      * sending to them for good.
      */
     private GroupMembers admitting(MemberId joiner) {
-        GroupMembers members = log.members();
+        GroupMembers members = members();
         for (MemberProgress progress : log.progress()) {
             for (MemberId learner : members.learners()) {
                 if (!learner.address().equals(progress.address())) continue;
@@ -185,7 +238,7 @@ final class GroupMember implements AutoCloseable {
         if (!isLeader()) throw rejection(Status.UNAVAILABLE, "this filer is not the metadata leader");
         if (!changing.tryAcquire()) throw rejection(Status.UNAVAILABLE, "another membership change is in progress");
         try {
-            GroupMembers before = log.members();
+            GroupMembers before = members();
             MemberId removed = before.all().stream()
                     .filter(member -> member.address().http().equals(filer))
                     .findFirst()
@@ -194,8 +247,8 @@ final class GroupMember implements AutoCloseable {
                     .anyMatch(member -> member.address().equals(removed.address()) && !isDown(member));
             if (responds)
                 throw rejection(Status.FAILED_PRECONDITION, "filer " + filer + " is still running; stop it first");
-            log.changeMembers(before, before.without(removed));
-            logMembers(log.members());
+            changeMembers(before, before.without(removed), List.of());
+            logMembers(members());
         } finally {
             changing.release();
         }
@@ -220,7 +273,7 @@ final class GroupMember implements AutoCloseable {
         if (isAdmitted()) log.leader().ifPresent(leader -> status.setLeader(leader.withBothPorts()));
         else status.setProblem("it has no contact with a metadata leader");
         List<ServerAddress> voters =
-                log.members().voters().stream().map(MemberId::address).toList();
+                members().voters().stream().map(MemberId::address).toList();
         for (MemberProgress member : log.progress()) {
             status.addMembers(FilerGroupMember.newBuilder()
                     .setAddress(member.address().withBothPorts())

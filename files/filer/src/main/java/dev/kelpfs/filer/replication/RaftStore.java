@@ -5,7 +5,7 @@ import dev.kelpfs.consensus.raft.DurableState;
 import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.raft.RaftSettings;
 import dev.kelpfs.consensus.raft.ReplicatedLog;
-import dev.kelpfs.consensus.raft.StoredLog;
+import dev.kelpfs.consensus.raft.StoredRaftLog;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.NotCommittedException;
 import dev.kelpfs.disk.Disk;
@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -44,8 +45,8 @@ final class RaftStore implements DurableState {
     }
 
     /** Applies the entries of a stopped member's Raft log that its store lacks, committed or not. */
-    static void replay(Path log, Replica replica, RocksDbStore store, Disk disk) throws IOException {
-        StoredLog.replay(log, new RaftStore(replica, store, disk), disk);
+    static void replay(Path log, UUID group, Replica replica, RocksDbStore store, Disk disk) throws IOException {
+        StoredRaftLog.read(disk, log, group).replay(new RaftStore(replica, store, disk));
     }
 
     @Override

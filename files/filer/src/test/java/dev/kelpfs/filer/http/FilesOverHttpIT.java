@@ -224,22 +224,6 @@ class FilesOverHttpIT {
         assertThat(send("POST", "/double/none?cp.from=/double", "").status()).isEqualTo(400);
     }
 
-    /** Otherwise each filer would silently miss the other's files. */
-    @Test
-    void secondMetadataStoreRequiresGroup() throws Exception {
-        try (Server first = cluster.filer("first", config -> config.withGroup(""))) {
-            Await.until("a second filer is rejected while " + first.address() + " is running", TIMEOUT, () -> {
-                try {
-                    cluster.filer("second", config -> config.withGroup("")).close();
-                    return false;
-                } catch (IOException e) {
-                    assertThat(e).hasMessageContaining("-filerGroup");
-                    return true;
-                }
-            });
-        }
-    }
-
     @Test
     void gatewayAttributesAreNotTags() throws IOException {
         assertThat(send("PUT", "/owned", "x", "Seaweed-X-Amz-Owner", "anna", "Seaweed-Color", "red")

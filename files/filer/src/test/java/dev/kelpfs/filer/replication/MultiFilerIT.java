@@ -127,6 +127,24 @@ class MultiFilerIT {
         }
     }
 
+    @Test
+    void groupContinuesAfterAllAddressesChange() throws Exception {
+        try (Server first = member("moved-1", "moved");
+                Server second = member("moved-2", "moved");
+                FilerClient one = client(first)) {
+            awaitMembers(second, 1, 1);
+            store(one, "/before", "old ports");
+        }
+        try (Server first = member("moved-1", "moved");
+                Server second = member("moved-2", "moved");
+                FilerClient two = client(second)) {
+            awaitMembers(first, 1, 1);
+            awaitMembers(second, 1, 1);
+            store(two, "/after", "new ports");
+            assertThat(read(two, "/before")).isEqualTo("old ports");
+        }
+    }
+
     /** A change that one replica cannot apply would stop all of them, again after every restart. */
     @Test
     void replicasApplyPathsLengthenedByRenameAndRejectReservedLinkIds() throws Exception {

@@ -191,17 +191,31 @@ public final class Replica {
         }
         Proposal sent = new Proposal(batch.getSequence(), new CompletableFuture<>());
         proposal = sent;
-        // The other transactions of the batch must not fail because the thread that writes it was interrupted earlier.
-        boolean wasInterrupted = Thread.interrupted();
         try {
-            quorum().propose(command, sent.outcomes::isDone);
-            List<PendingCommit> outcomes = ChangeLog.await(sent.outcomes, APPLY_TIMEOUT);
+            List<PendingCommit> outcomes = awaitOutcomes(command, sent);
             for (int i = 0; i < group.size(); i++) {
                 group.get(i).events.addAll(outcomes.get(i).events);
                 group.get(i).failure = outcomes.get(i).failure;
             }
         } finally {
             proposal = null;
+        }
+    }
+
+    /** Ignores interrupts, because the calling thread also commits the transactions of other threads. */
+    private List<PendingCommit> awaitOutcomes(ByteString command, Proposal sent) throws IOException {
+        boolean wasInterrupted = false;
+        try {
+            while (true) {
+                wasInterrupted |= Thread.interrupted();
+                try {
+                    quorum().propose(command, sent.outcomes::isDone);
+                    return ChangeLog.await(sent.outcomes, APPLY_TIMEOUT);
+                } catch (InterruptedIOException e) {
+                    if (!Thread.currentThread().isInterrupted()) throw e;
+                }
+            }
+        } finally {
             if (wasInterrupted) Thread.currentThread().interrupt();
         }
     }
