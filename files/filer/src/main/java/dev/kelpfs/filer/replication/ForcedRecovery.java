@@ -9,6 +9,7 @@ import dev.kelpfs.namespace.store.RocksDbStore;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.FilerMembership;
+import dev.kelpfs.wire.kelp.KnownNames;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -78,8 +79,17 @@ public final class ForcedRecovery implements AutoCloseable {
         }
     }
 
-    /** Describes the recovery without changing anything. */
+    /**
+     * Describes the recovery without changing anything.
+     *
+     * @throws IOException if the store belongs to a different group, whose members would not be fenced
+     */
     public Plan plan() throws IOException {
+        for (KnownNames known : records.masters().filers()) {
+            String group = known.getFiler().getGroup();
+            if (known.getFiler().getStore() == signature && !group.equals(records.group()))
+                throw new IOException("this store belongs to another filer group; pass -filerGroup=" + group);
+        }
         List<String> members = records.read().getMembersList();
         long nanos = store.lastNumber(Journal.EVENTS);
         return new Plan(

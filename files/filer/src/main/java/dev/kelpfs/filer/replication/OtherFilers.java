@@ -72,11 +72,15 @@ public record OtherFilers(KelpClient masters, RpcChannels channels, String group
                 .toList();
     }
 
-    /** Returns the metadata leader, if one of the filers is in contact with it. */
+    /** Returns the metadata leader, if one of the filers is in contact with it or serves standalone. */
     Optional<String> leaderAmong(List<String> filers) {
         return filers.stream()
-                .flatMap(filer -> status(ServerAddress.parse(filer)).stream())
-                .map(FilerGroupStatus::getLeader)
+                .flatMap(filer -> status(ServerAddress.parse(filer))
+                        .map(status -> status.getRaftGroup().isEmpty()
+                                        && status.getProblem().isEmpty()
+                                ? filer
+                                : status.getLeader())
+                        .stream())
                 .filter(leader -> !leader.isEmpty())
                 .findFirst();
     }
