@@ -96,30 +96,22 @@ public final class FilerStoreTracker {
 
     /** Returns all metadata stores ever served, except those removed by an operator. */
     public List<KnownNames> list() {
-        List<ClusterMembers.Filer> now = connected.get();
         Map<String, List<RegisteredFiler>> served = served();
         Map<String, RegisteredFiler> known = known();
         // Include filers that have only just connected.
         served.forEach((key, filers) -> known.putIfAbsent(key, filers.getFirst()));
         List<KnownNames> all = new ArrayList<>();
-        known.forEach((key, filer) -> {
-            boolean isServed = served.containsKey(key);
-            all.add(KnownNames.newBuilder()
-                    .setFiler(filer)
-                    .setServed(isServed)
-                    .setHasCopy(!isServed && hasReplica(filer, now))
-                    .build());
-        });
+        known.forEach((key, filer) -> all.add(KnownNames.newBuilder()
+                .setFiler(filer)
+                .setServed(served.containsKey(key))
+                .build()));
         return all;
     }
 
-    /**
-     * Returns descriptions of the filers whose metadata is not currently served, not even by another filer in their
-     * group.
-     */
+    /** Returns descriptions of the filers whose metadata store no connected filer serves. */
     public List<String> unserved() {
         return list().stream()
-                .filter(store -> !store.getServed() && !store.getHasCopy())
+                .filter(store -> !store.getServed())
                 .map(store -> describe(store.getFiler()))
                 .toList();
     }
@@ -232,15 +224,6 @@ public final class FilerStoreTracker {
                     .add(filer);
         }
         return served;
-    }
-
-    /**
-     * Returns whether a connected filer in the same group has a replica of the offline filer's metadata. Kelp filers
-     * without a group are standalone.
-     */
-    private static boolean hasReplica(RegisteredFiler offline, List<ClusterMembers.Filer> connected) {
-        return !offline.getGroup().isEmpty()
-                && connected.stream().anyMatch(filer -> filer.group().equals(offline.getGroup()));
     }
 
     private static boolean matches(RegisteredFiler known, String filer) {

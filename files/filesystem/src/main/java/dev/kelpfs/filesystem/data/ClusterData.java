@@ -71,13 +71,9 @@ public record ClusterData(
         }
     }
 
-    /**
-     * Returns whether a filer shares this namespace. Filers in a group replicate from each other; a filer without a
-     * group is standalone, even if the cluster also has SeaweedFS filers.
-     */
+    /** Returns whether a filer shares this namespace. Its group does not tell: only replicas share a signature. */
     private boolean sharesNamespace(RegisteredFiler other) {
-        return other.getStore() == store.getAsInt()
-                || (!group.isEmpty() && other.getGroup().equals(group));
+        return other.getStore() == store.getAsInt();
     }
 
     private Set<String> filers(String filerGroup) throws IOException {
