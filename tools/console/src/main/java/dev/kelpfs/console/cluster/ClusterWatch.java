@@ -123,7 +123,7 @@ public final class ClusterWatch {
             ClusterTopology topology = ClusterTopology.fetch(masters);
             return new ClusterStatus(
                     topology,
-                    Health.fetch(masters),
+                    Health.fetchWithFilers(masters, ""),
                     masters.leader().http(),
                     environment.clock().instant(),
                     Optional.empty());

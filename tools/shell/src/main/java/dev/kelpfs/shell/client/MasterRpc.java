@@ -148,6 +148,11 @@ public final class MasterRpc {
         }
     }
 
+    /** Returns the channels that this client uses, which can also reach other servers. */
+    public RpcChannels channels() {
+        return channels;
+    }
+
     /**
      * Returns all filer metadata stores known to the leader, including those whose filers are offline. SeaweedFS
      * masters do not track stores.

@@ -32,6 +32,7 @@ public final class ClusterCheckCommand implements ShellCommand {
      * @param down disconnected volume servers
      * @param filersAway disconnected filers
      * @param problems all problems except failed pings
+     * @param warnings risks that do not fail the check
      */
     record Findings(
             List<String> filers,
@@ -39,6 +40,7 @@ public final class ClusterCheckCommand implements ShellCommand {
             List<DownServer> down,
             List<OfflineFiler> filersAway,
             List<String> problems,
+            List<String> warnings,
             List<PingCheck> pings) {}
 
     @Override
@@ -55,10 +57,10 @@ public final class ClusterCheckCommand implements ShellCommand {
     public String description() {
         return """
                 Reports problems and how to fix them: volume servers that are down or excluded from writes, offline filers,
-                masters that are unreachable, lagging or blocked, volumes with conflicting replicas, and a lack of volume
-                slots. Then has each master, volume server and filer ping the servers that it talks to, and shows the
-                round-trip time and clock skew. Also lists the paths of files with corrupt data that could not be repaired.
-                Fails if any problem is found.""";
+                filers without a metadata leader, masters that are unreachable, lagging or blocked, volumes with conflicting
+                replicas, and a lack of volume slots. Then has each master, volume server and filer ping the servers that it
+                talks to, and shows the round-trip time and clock skew. Also lists the paths of files with corrupt data that
+                could not be repaired. Fails if any problem is found.""";
     }
 
     @Override
@@ -79,14 +81,14 @@ public final class ClusterCheckCommand implements ShellCommand {
             printWithoutLeader(run, json, e);
             throw e;
         }
-        List<String> filers = Members.of(session.masters(), ServerKind.FILER.wireName(), session.filerGroup()).stream()
-                .map(Members.Member::address)
-                .toList();
+        List<String> filers = Members.filers(session.masters(), session.filerGroup());
         List<String> servers = topology.nodes().map(NodeView::address).toList();
         Health health = Health.fetch(session.masters());
         List<String> problems = new ArrayList<>(problems(topology, !filers.isEmpty()));
         problems.addAll(health.problems());
         addCorruption(run, topology, !filers.isEmpty(), problems);
+        FilerGroupHealth metadata = FilerGroupHealth.fetch(session.channels(), filers);
+        problems.addAll(metadata.problems());
         if (!json) {
             run.out()
                     .println("Topology volumeSizeLimit:" + topology.volumeSizeLimitMb() + " MB "
@@ -96,6 +98,7 @@ public final class ClusterCheckCommand implements ShellCommand {
                                             .map(DiskUsage::toString)
                                             .toList()));
             problems.forEach(problem -> run.out().println(problem));
+            metadata.warnings().forEach(warning -> run.out().println(warning));
             run.out().println("the cluster has " + filers.size() + " filers: " + filers);
             run.out().println("the cluster has " + servers.size() + " volume servers: " + servers);
         }
@@ -105,7 +108,9 @@ public final class ClusterCheckCommand implements ShellCommand {
             if (!json) run.out().println(check);
         });
         ping(session, servers, filers, pinger);
-        if (json) run.json(new Findings(filers, servers, health.down(), health.filers(), problems, pings));
+        if (json)
+            run.json(new Findings(
+                    filers, servers, health.down(), health.filers(), problems, metadata.warnings(), pings));
         long failed = pings.stream().filter(check -> !check.isOk()).count();
         if (failed > 0 || !problems.isEmpty()) {
             throw new CommandException(failed + " of " + pings.size() + " pings failed, " + problems.size()
@@ -135,7 +140,7 @@ public final class ClusterCheckCommand implements ShellCommand {
         if (json) {
             List<String> all = Stream.concat(Stream.of(String.valueOf(failed.getMessage())), problems.stream())
                     .toList();
-            run.json(new Findings(List.of(), List.of(), List.of(), List.of(), all, List.of()));
+            run.json(new Findings(List.of(), List.of(), List.of(), List.of(), all, List.of(), List.of()));
         } else {
             problems.forEach(problem -> run.out().println(problem));
         }

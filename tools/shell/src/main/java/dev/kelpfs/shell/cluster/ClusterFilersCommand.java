@@ -8,40 +8,33 @@ import dev.kelpfs.shell.cluster.FilerReplication.Difference;
 import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.kelp.FilerGroupStatus;
-import io.grpc.Status;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code cluster.filers} command, a Kelp extension. */
 public final class ClusterFilersCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("compare", "", "compare the metadata of all filers under this directory"),
+            Flag.text("compare", "", "compare the metadata of all running filers under this directory"),
             Flag.text("forget", "", "remove this filer, which is permanently gone, from its group"),
             CommandRun.FORMAT));
     private static final int MAX_DIFFERENCES = 100;
-    /** A member counts as down if the leader has not heard from it for this long. */
-    private static final long MAX_SILENT_MILLIS = 2000;
-
-    /**
-     * A member of the Raft group.
-     *
-     * @param role leader, follower or learner
-     * @param lagEntries the number of log entries that it lacks; -1 if unknown
-     */
-    record Member(String address, String role, long lagEntries, boolean isDown) {}
-
-    /**
-     * A running filer.
-     *
-     * @param members its group, if it is the leader; otherwise empty
-     * @param error why it cannot serve requests; empty if it can
-     */
-    record Filer(String address, List<Member> members, String error) {}
 
     record Compared(String filer, String other, List<Difference> differences) {}
 
-    record Filers(List<Filer> filers, List<Compared> compared) {}
+    /**
+     * The command's output.
+     *
+     * @param filers the filers that are connected to the masters
+     */
+    record Filers(
+            List<String> filers,
+            List<FilerGroupHealth.Member> members,
+            List<String> problems,
+            List<String> warnings,
+            List<Compared> compared) {}
+
+    record Removed(String removed) {}
 
     @Override
     public String name() {
@@ -56,9 +49,9 @@ public final class ClusterFilersCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                The filers of a group replicate their metadata with Raft. Fails if a member is down or has no leader,
-                or if -compare finds a difference. Concurrent changes may show up as differences.
-                Example: cluster.filers -compare=/""";
+                The filers of a group replicate their metadata with Raft. Fails if a member is down, if there is no
+                leader, or if -compare finds a difference. Concurrent changes may show up as differences.
+                Examples: cluster.filers -compare=/; cluster.filers -forget=10.0.0.8:8888""";
     }
 
     @Override
@@ -70,92 +63,75 @@ public final class ClusterFilersCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         boolean json = run.wantsJson();
+        String removed = run.flags().text("forget");
+        String directory = run.flags().text("compare");
+        if (!removed.isEmpty() && !directory.isEmpty())
+            throw new CommandException("-forget and -compare are mutually exclusive");
+        List<String> filers =
+                Members.filers(run.session().masters(), run.session().filerGroup());
+        if (filers.isEmpty())
+            throw new CommandException("no filer of this group is connected to the masters; check -filerGroup");
+        FilerGroupHealth health = FilerGroupHealth.fetch(run.session().channels(), filers);
         FilerReplication replication = new FilerReplication(run.session().channels());
-        List<Filer> filers = new ArrayList<>();
-        for (Members.Member member : Members.of(
-                run.session().masters(),
-                ServerKind.FILER.wireName(),
-                run.session().filerGroup())) {
-            filers.add(fetchStatus(replication, member.address()));
-        }
-        List<Compared> compared = new ArrayList<>();
-        String evicted = run.flags().text("forget");
-        if (!evicted.isEmpty()) {
-            forget(run, replication, filers, evicted);
+        if (!removed.isEmpty()) {
+            forget(replication, health, removed);
+            if (json) run.json(new Removed(removed));
+            else run.out().println("removed filer " + removed + " from its group");
             return;
         }
-        String directory = run.flags().text("compare");
-        for (int i = 1; i < filers.size() && !directory.isEmpty(); i++) {
-            String first = filers.getFirst().address();
-            String other = filers.get(i).address();
+        // Without a leader, no filer can be read.
+        boolean isReadable = health.problems().isEmpty() || health.leader().isPresent();
+        List<Compared> compared =
+                directory.isEmpty() || !isReadable ? List.of() : compare(replication, filers, directory);
+        Filers result = new Filers(filers, health.members(), health.problems(), health.warnings(), compared);
+        if (json) run.json(result);
+        else print(result, run.out());
+        if (compared.stream().anyMatch(pair -> !pair.differences().isEmpty()))
+            throw new CommandException("the filers' metadata differs");
+        if (!health.problems().isEmpty()) throw new CommandException("not all filers are serving");
+    }
+
+    private static void forget(FilerReplication replication, FilerGroupHealth health, String removed)
+            throws CommandException, ServerCallException {
+        FilerGroupHealth.Member leader = health.leader()
+                .orElseThrow(() -> new CommandException("cannot remove " + removed + ": "
+                        + (health.problems().isEmpty()
+                                ? "the metadata is not replicated; see cluster.forget"
+                                : health.problems().getLast())));
+        String filer;
+        try {
+            filer = ServerAddress.parse(removed).http();
+        } catch (IllegalArgumentException e) {
+            throw new CommandException("-forget: " + e.getMessage());
+        }
+        replication.remove(ServerAddress.parse(leader.address()), filer);
+    }
+
+    private static List<Compared> compare(FilerReplication replication, List<String> filers, String directory)
+            throws ServerCallException {
+        List<Compared> compared = new ArrayList<>();
+        String first = filers.getFirst();
+        for (String other : filers.subList(1, filers.size())) {
             compared.add(new Compared(
                     first,
                     other,
                     replication.compare(
                             ServerAddress.parse(first), ServerAddress.parse(other), directory, MAX_DIFFERENCES)));
         }
-        if (json) run.json(new Filers(filers, compared));
-        else print(run, filers, compared);
-        if (filers.stream()
-                .anyMatch(filer ->
-                        !filer.error().isEmpty() || filer.members().stream().anyMatch(Member::isDown))) {
-            throw new CommandException("not all filers are in sync");
-        }
-        if (compared.stream().anyMatch(pair -> !pair.differences().isEmpty()))
-            throw new CommandException("the filers' metadata differs");
+        return compared;
     }
 
-    private static void forget(CommandRun run, FilerReplication replication, List<Filer> filers, String evicted)
-            throws CommandException, ServerCallException {
-        Filer leader = filers.stream()
-                .filter(filer -> !filer.members().isEmpty())
-                .findFirst()
-                .orElseThrow(() -> new CommandException("cannot remove " + evicted + ": there is no metadata leader"));
-        replication.remove(ServerAddress.parse(leader.address()), evicted);
-        run.out().println("removed filer " + evicted + " from its group");
-    }
-
-    private static Filer fetchStatus(FilerReplication replication, String address) {
-        try {
-            FilerGroupStatus status = replication.status(ServerAddress.parse(address));
-            boolean isLeader = !status.getLeader().isEmpty()
-                    && ServerAddress.parse(status.getLeader()).isSameServer(ServerAddress.parse(address));
-            List<Member> members = status.getMembersList().stream()
-                    .filter(_ -> isLeader)
-                    .map(member -> new Member(
-                            ServerAddress.parse(member.getAddress()).http(),
-                            member.getAddress().equals(status.getLeader())
-                                    ? "leader"
-                                    : member.getIsVoter() ? "follower" : "learner",
-                            member.getLagEntries(),
-                            member.getSilentMillis() > MAX_SILENT_MILLIS))
-                    .toList();
-            return new Filer(address, members, status.getProblem());
-        } catch (ServerCallException e) {
-            // A filer with an external store is not a member of a Raft group.
-            boolean isStandalone = e.code() == Status.Code.UNIMPLEMENTED;
-            return new Filer(address, List.of(), isStandalone ? "" : String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static void print(CommandRun run, List<Filer> filers, List<Compared> compared) {
-        for (Filer filer : filers) {
-            run.out().println(filer.address() + (filer.error().isEmpty() ? "" : ": " + filer.error()));
-            for (Member member : filer.members()) {
-                run.out()
-                        .println("  " + member.role() + " " + member.address() + ": "
-                                + (member.isDown() ? "down" : member.lagEntries() + " entries behind"));
-            }
-        }
-        for (Compared pair : compared) {
-            run.out()
-                    .println(pair.filer() + " and " + pair.other()
-                            + (pair.differences().isEmpty() ? " are identical" : " differ:"));
-            for (Difference each : pair.differences()) {
-                run.out()
-                        .println("  " + each.directory() + ": " + entries(each.entries()) + ", "
-                                + entries(each.otherEntries()));
-            }
+    private static void print(Filers result, PrintStream out) {
+        if (result.members().isEmpty()) result.filers().forEach(filer -> out.println("filer " + filer));
+        result.members().forEach(out::println);
+        result.problems().forEach(out::println);
+        result.warnings().forEach(out::println);
+        for (Compared pair : result.compared()) {
+            out.println(pair.filer() + " and " + pair.other()
+                    + (pair.differences().isEmpty() ? " are identical" : " differ:"));
+            for (Difference each : pair.differences())
+                out.println(
+                        "  " + each.directory() + ": " + entries(each.entries()) + ", " + entries(each.otherEntries()));
         }
     }
 

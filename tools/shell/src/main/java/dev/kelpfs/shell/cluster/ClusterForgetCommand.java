@@ -35,6 +35,7 @@ public final class ClusterForgetCommand implements ShellCommand {
                 With -missing, removes only the volumes that the server no longer reports, e.g. after a disk failure.
                 With -filer, removes a filer whose metadata is permanently lost. Until then, the masters assume that
                 unreferenced data may belong to it: volume.fsck deletes no orphans, and collection.delete is rejected.
+                To remove one member of a group that still has its metadata, use cluster.filers -forget.
                 Examples: cluster.forget -node=10.0.0.7:8080; cluster.forget -missing -node=10.0.0.7:8080;
                 cluster.forget -filer=10.0.0.8:8888""";
     }

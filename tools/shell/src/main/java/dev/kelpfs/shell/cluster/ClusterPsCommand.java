@@ -39,6 +39,7 @@ public final class ClusterPsCommand implements ShellCommand {
     /**
      * The command's output.
      *
+     * @param metadataReplicas the filers that replicate the metadata, including those that are down
      * @param down volume servers that the leader reports as disconnected
      * @param filersAway disconnected filers
      * @param flags the flags of all servers, if requested
@@ -49,6 +50,7 @@ public final class ClusterPsCommand implements ShellCommand {
             List<Member> brokers,
             List<Member> s3,
             List<Member> filers,
+            List<FilerGroupHealth.Member> metadataReplicas,
             List<Server> volumeServers,
             List<DownServer> down,
             List<OfflineFiler> filersAway,
@@ -86,12 +88,17 @@ public final class ClusterPsCommand implements ShellCommand {
         ServerAddress leader = masters.leader();
         Health health = Health.fetch(masters, List.of(leader));
         List<ServerFlags> flags = run.flags().isOn("flags") ? flags(run, topology) : List.of();
+        List<Member> filers = Members.of(masters, "filer", group);
         Processes processes = new Processes(
                 Members.masters(masters).stream().map(ServerAddress::toString).toList(),
                 leader.toString(),
                 Members.of(masters, "broker", group),
                 Members.of(masters, "s3", group),
-                Members.of(masters, "filer", group),
+                filers,
+                FilerGroupHealth.fetch(
+                                run.session().channels(),
+                                filers.stream().map(Member::address).toList())
+                        .members(),
                 servers(run, topology),
                 health.down(),
                 health.filers(),
@@ -169,6 +176,7 @@ public final class ClusterPsCommand implements ShellCommand {
         printMembers("brokers", processes.brokers(), out);
         printMembers("S3 servers", processes.s3(), out);
         printMembers("filers", processes.filers(), out);
+        printList("metadata replicas", processes.metadataReplicas(), out);
         out.println("* volume servers " + processes.volumeServers().size());
         for (DataCenterView center : topology.dataCenters()) {
             out.println("  * data center " + center.id());
@@ -181,11 +189,11 @@ public final class ClusterPsCommand implements ShellCommand {
                                 + (server.error().isEmpty() ? server.version() : "(" + server.error() + ")")));
             }
         }
-        printOffline("offline volume servers", processes.down(), out);
-        printOffline("offline filers", processes.filersAway(), out);
+        printList("offline volume servers", processes.down(), out);
+        printList("offline filers", processes.filersAway(), out);
     }
 
-    private static void printOffline(String title, List<?> servers, PrintStream out) {
+    private static void printList(String title, List<?> servers, PrintStream out) {
         if (servers.isEmpty()) return;
         out.println("* " + title + " " + servers.size());
         servers.forEach(server -> out.println("  * " + server));

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * Cluster health as reported by the masters; empty for SeaweedFS masters.
  *
  * @param down volume servers that are down; the leader may truncate this list
- * @param filers offline filers whose metadata is not fully replicated to another filer
+ * @param filers offline filers whose metadata no other filer serves
  * @param problems problem descriptions, each with its remedy
  * @param repairs the leader's automatic repairs
  * @param instructions the repair settings chosen by administrators
@@ -78,6 +78,21 @@ public record Health(
     /** Queries all cluster masters, plus the configured ones. */
     public static Health fetch(MasterRpc masters) throws ServerCallException {
         return fetch(masters, Members.withGivenMasters(masters));
+    }
+
+    /** Like {@link #fetch(MasterRpc)}, but includes the replication problems of a filer group. */
+    public static Health fetchWithFilers(MasterRpc masters, String filerGroup) throws ServerCallException {
+        Health health = fetch(masters);
+        List<String> problems = new ArrayList<>(health.problems);
+        problems.addAll(FilerGroupHealth.fetch(masters.channels(), Members.filers(masters, filerGroup))
+                .problems());
+        return new Health(
+                health.down,
+                health.filers,
+                List.copyOf(problems),
+                health.repairs,
+                health.instructions,
+                health.versions);
     }
 
     static Health fetch(MasterRpc masters, List<ServerAddress> all) {

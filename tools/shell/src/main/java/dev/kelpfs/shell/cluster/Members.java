@@ -53,6 +53,13 @@ public final class Members {
                 .toList();
     }
 
+    /** Returns the addresses of the group's filers that are connected to the masters. */
+    static List<String> filers(MasterRpc masters, String filerGroup) throws ServerCallException {
+        return of(masters, ServerKind.FILER.wireName(), filerGroup).stream()
+                .map(Member::address)
+                .toList();
+    }
+
     /**
      * Returns all connected masters, filers, S3 gateways and volume servers, skipping those with an invalid address.
      */

@@ -1,0 +1,116 @@
+package dev.kelpfs.shell.cluster;
+
+import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.shell.client.ServerCallException;
+import dev.kelpfs.wire.kelp.FilerGroupMember;
+import dev.kelpfs.wire.kelp.FilerGroupStatus;
+import io.grpc.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The state of metadata replication in one filer group.
+ *
+ * @param members the Raft group as its leader sees it; empty if there is no leader or the metadata is not replicated
+ * @param problems problem descriptions, each with its remedy
+ */
+record FilerGroupHealth(List<Member> members, List<String> problems) {
+    /** A member counts as down if the leader has not heard from it for this long. */
+    private static final long MAX_SILENT_MILLIS = 2000;
+
+    private static final String LEADER = "leader";
+
+    /**
+     * A member of the Raft group.
+     *
+     * @param address its address with both ports
+     * @param role leader, follower or learner
+     * @param lagEntries the number of log entries that it lacks; -1 if unknown
+     */
+    record Member(String address, String role, long lagEntries, boolean isDown) {
+        private static Member of(FilerGroupMember member, String leader) {
+            return new Member(
+                    member.getAddress(),
+                    member.getAddress().equals(leader) ? LEADER : member.getIsVoter() ? "follower" : "learner",
+                    member.getLagEntries(),
+                    member.getSilentMillis() > MAX_SILENT_MILLIS);
+        }
+
+        String http() {
+            return ServerAddress.parse(address).http();
+        }
+
+        @Override
+        public String toString() {
+            String state = isDown ? ": down" : lagEntries > 0 ? ": " + lagEntries + " entries behind" : "";
+            return role + " " + http() + state;
+        }
+    }
+
+    /**
+     * Queries the filers, and then the leader that they follow.
+     *
+     * @param filers the addresses of the group's filers that are connected to the masters
+     */
+    static FilerGroupHealth fetch(RpcChannels channels, List<String> filers) {
+        FilerReplication replication = new FilerReplication(channels);
+        List<String> problems = new ArrayList<>();
+        List<FilerGroupStatus> statuses = new ArrayList<>();
+        for (String filer : filers) status(replication, filer, problems).ifPresent(statuses::add);
+        if (statuses.stream().allMatch(status -> status.getRaftGroup().isEmpty()))
+            return new FilerGroupHealth(List.of(), problems);
+        // Only the leader's own word counts: a learner keeps naming a leader that has died.
+        List<Member> members = statuses.stream()
+                .map(FilerGroupStatus::getLeader)
+                .filter(leader -> !leader.isEmpty())
+                .distinct()
+                .flatMap(
+                        leader -> status(replication, leader, new ArrayList<>())
+                                .filter(status -> status.getLeader().equals(leader))
+                                .stream())
+                .findFirst()
+                .map(status -> status.getMembersList().stream()
+                        .map(member -> Member.of(member, status.getLeader()))
+                        .toList())
+                .orElse(List.of());
+        if (members.isEmpty()) {
+            problems.add("there is no metadata leader, so the filers reject all requests; start a majority of them,"
+                    + " or if that majority is permanently gone, run weed filer.recover");
+        }
+        members.stream()
+                .filter(Member::isDown)
+                .forEach(member -> problems.add("filer " + member.http() + " is down; restart it, or if it is"
+                        + " permanently gone, run cluster.filers -forget=" + member.http()));
+        return new FilerGroupHealth(members, problems);
+    }
+
+    private static Optional<FilerGroupStatus> status(
+            FilerReplication replication, String filer, List<String> problems) {
+        try {
+            ServerAddress address = ServerAddress.parse(filer);
+            FilerGroupStatus status = replication.status(address);
+            if (!status.getProblem().isEmpty())
+                problems.add("filer " + address.http() + " is not serving: " + status.getProblem());
+            return Optional.of(status);
+        } catch (ServerCallException e) {
+            // SeaweedFS filers and filers with an external store are never members of a Raft group.
+            if (e.code() != Status.Code.UNIMPLEMENTED) problems.add(String.valueOf(e.getMessage()));
+        } catch (IllegalArgumentException e) {
+            problems.add("a filer has an invalid address: " + e.getMessage());
+        }
+        return Optional.empty();
+    }
+
+    Optional<Member> leader() {
+        return members.stream().filter(member -> member.role.equals(LEADER)).findFirst();
+    }
+
+    /** Returns the risks that do not affect service now. */
+    List<String> warnings() {
+        return members.size() == 2
+                ? List.of("a group of two filers does not fail over automatically; start a third")
+                : List.of();
+    }
+}
