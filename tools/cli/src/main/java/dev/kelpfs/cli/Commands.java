@@ -25,6 +25,7 @@ import dev.kelpfs.cli.server.FilerCommand;
 import dev.kelpfs.cli.server.FilerImportCommand;
 import dev.kelpfs.cli.server.FilerMetaBackupCommand;
 import dev.kelpfs.cli.server.FilerMigrateCommand;
+import dev.kelpfs.cli.server.FilerRecoverCommand;
 import dev.kelpfs.cli.server.MasterCommand;
 import dev.kelpfs.cli.server.MasterFollowerCommand;
 import dev.kelpfs.cli.server.MasterRecoverCommand;
@@ -79,6 +80,7 @@ final class Commands {
                 new FilerMetaTailCommand(),
                 new FilerMetaBackupCommand(),
                 new FilerMigrateCommand(),
+                new FilerRecoverCommand(),
                 new FilerImportCommand(),
                 new MasterRecoverCommand(),
                 new S3RewrapCommand(),

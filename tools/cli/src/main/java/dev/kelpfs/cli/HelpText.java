@@ -200,6 +200,7 @@ final class HelpText {
                         "filer.migrate",
                         "filer.import",
                         "master.recover",
+                        "filer.recover",
                         "s3.rewrap"));
         tasks.put(
                 "Replicate and back up",

@@ -27,7 +27,7 @@ import java.util.SplittableRandom;
 public final class FakeWorld {
     public final Map<String, String> environment = new HashMap<>();
     public final Map<String, String> textFiles = new HashMap<>();
-    public final Disk disk = new MemoryDisk();
+    public final Disk disk;
     public String in = "";
     public boolean onTerminal;
     public Ticker ticker = Ticker.system();
@@ -39,6 +39,14 @@ public final class FakeWorld {
     public Path home = Path.of("/home/kim");
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    public FakeWorld() {
+        this(new MemoryDisk());
+    }
+
+    public FakeWorld(Disk disk) {
+        this.disk = disk;
+    }
 
     public ProcessContext context() {
         TextFileReader files = file -> Optional.ofNullable(textFiles.get(file.toString()));

@@ -51,6 +51,7 @@ class RuleCoverageTest {
             "filer.cat",
             "filer.meta.tail",
             "filer.meta.backup",
+            "filer.recover",
             "benchmark",
             "scaffold",
             "autocomplete",

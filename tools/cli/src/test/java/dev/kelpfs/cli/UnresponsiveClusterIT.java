@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
+import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.namespace.store.RocksDbStore;
 import dev.kelpfs.testkit.Await;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,6 +51,7 @@ class UnresponsiveClusterIT {
             entry("filer.copy", List.of("FILE", "http://SILENT/a/")),
             entry("filer.meta.tail", List.of("-filer=SILENT")),
             entry("filer.migrate", List.of("-filer=SILENT", "-to=HERE")),
+            entry("filer.recover", List.of("-master=SILENT", "-defaultStoreDir=HERE", "-yes")),
             entry("filer.sync.verify", List.of("-a=SILENT", "-b=SILENT")),
             entry("s3.rewrap", List.of("-filer=SILENT")),
             entry("shell", List.of("-master=SILENT")),
@@ -155,7 +158,9 @@ class UnresponsiveClusterIT {
     private Future<ExitCode> start(Map.Entry<String, List<String>> command) throws IOException {
         String store = "[leveldb2]\nenabled = true\n";
         String file = Files.writeString(directory.resolve("filer.toml"), store).toString();
-        FakeWorld world = new FakeWorld();
+        boolean needsStore = command.getKey().equals("filer.recover");
+        if (needsStore) RocksDbStore.open(directory.resolve("filer")).close();
+        FakeWorld world = needsStore ? new FakeWorld(RealDisk.create()) : new FakeWorld();
         world.textFiles.put(file, store);
         world.in = "volume.list\n";
         world.textFiles.put(

@@ -65,7 +65,8 @@ public final class FilerCommand implements ServingCommand {
                 The filer stores file and directory metadata, and keeps file data on volume servers. Once it is running,
                   curl -F file=@photo.jpg http://localhost:8888/pictures/
                 stores a file, and http://localhost:8888/pictures/ lists it. Metadata is stored under -defaultStoreDir
-                and must survive restarts: without it, the stored data cannot be mapped back to files.""";
+                and must survive restarts: without it, the stored data cannot be mapped back to files.
+                Further filers with the same masters and empty stores replicate it; three fail over automatically.""";
     }
 
     @Override
@@ -76,7 +77,6 @@ public final class FilerCommand implements ServingCommand {
                 "ip",
                 "ip.bind",
                 "port",
-                "filerGroup",
                 "defaultReplicaPlacement",
                 "collection",
                 "maxMB",

@@ -13,7 +13,7 @@ final class FilerFlags {
             Flag.text(
                     "filerGroup",
                     "",
-                    "filers in the same group replicate each other's changes; empty for a standalone filer"),
+                    "name of a separate namespace; filers with the same masters and group share their metadata"),
             Flag.text("collection", "", "default collection for files without a bucket or path rule"),
             Flag.text(
                     "defaultReplicaPlacement", "", "default replication, such as 001; empty uses the master's default"),

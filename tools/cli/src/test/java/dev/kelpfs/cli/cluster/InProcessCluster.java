@@ -16,6 +16,7 @@ import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.master.Maintenance;
+import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.repair.EncodingSettings;
 import dev.kelpfs.master.repair.RepairSettings;
 import dev.kelpfs.rpc.RpcChannels;
@@ -52,6 +53,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,7 +128,7 @@ public final class InProcessCluster implements AutoCloseable {
      * @param maintenance the master's automatic maintenance settings
      */
     public InProcessCluster(TestDirectory directory, Maintenance maintenance) throws IOException {
-        this(directory, maintenance, RealDisk.create());
+        this(directory, config -> config.withMaintenance(maintenance), RealDisk.create());
     }
 
     /**
@@ -135,15 +137,21 @@ public final class InProcessCluster implements AutoCloseable {
      * @param disk the disk on which all servers store their files
      */
     public InProcessCluster(TestDirectory directory, Disk disk) throws IOException {
-        this(directory, Maintenance.DEFAULT, disk);
+        this(directory, config -> config.withMaintenance(Maintenance.DEFAULT), disk);
     }
 
-    private InProcessCluster(TestDirectory directory, Maintenance maintenance, Disk disk) throws IOException {
+    /** Starts a cluster whose master knows its ports in advance, which {@code cluster.check} needs to succeed. */
+    InProcessCluster(TestDirectory directory, PortPair masterPorts) throws IOException {
+        this(directory, config -> config.withListeners(Listeners.on(HOST, masterPorts.http())), RealDisk.create());
+    }
+
+    private InProcessCluster(TestDirectory directory, UnaryOperator<MasterConfig> masterConfig, Disk disk)
+            throws IOException {
         this.directory = directory;
         this.runtime = new ClusterRuntime(disk, InstantSource.system(), 2);
         this.channels = new RpcChannels(runtime.rpc());
         this.cluster = new ClusterBuilder(runtime::environment)
-                .add(ClusterBuilder.master(directory.resolve("master"), config -> config.withMaintenance(maintenance)))
+                .add(ClusterBuilder.master(directory.resolve("master"), masterConfig))
                 .start();
         this.master = cluster.master().server();
     }
