@@ -63,6 +63,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "filer",
                     Set.of(
+                            "consensus",
                             "core",
                             "wire",
                             "disk",

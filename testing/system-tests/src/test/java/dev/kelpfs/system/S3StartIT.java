@@ -108,10 +108,12 @@ class S3StartIT {
                         RequestBody.fromString("rain at noon"));
             }
             try (S3Client client = client(servers.getLast(), printed(servers.getLast(), ENDPOINT))) {
+                assertThat(keys(client)).containsExactly("notes/monday.txt");
+                // A gateway can start while its filer is still a learner.
                 Await.until(
-                        "the object is visible on the other servers",
+                        "all three filers vote",
                         Await.MAX_TIMEOUT,
-                        () -> keys(client).equals(List.of("notes/monday.txt")));
+                        () -> servers.stream().anyMatch(S3StartIT::hasReplicated));
                 servers.getFirst().kill();
                 assertThat(text(client, "notes/monday.txt")).isEqualTo("rain at noon");
                 client.putObject(
@@ -152,6 +154,18 @@ class S3StartIT {
         for (int i = 0; i < PORTS.size(); i++)
             arguments.add(PORTS.get(i) + ports.get(number * PORTS.size() + i).http());
         return ManagedProcess.start(WeedLauncher.plan("server" + number, directory.path(), arguments));
+    }
+
+    private static boolean hasReplicated(ManagedProcess server) {
+        return read(server).contains("metadata is replicated on");
+    }
+
+    private static String read(ManagedProcess server) {
+        try {
+            return Files.readString(server.plan().log());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static List<String> keys(S3Client client) {
@@ -254,16 +268,12 @@ class S3StartIT {
      * one.
      */
     private static String last(ManagedProcess server, String variable) {
-        try {
-            return Pattern.compile(variable + "=(\\S+)")
-                    .matcher(Files.readString(server.plan().log()))
-                    .results()
-                    .reduce((_, later) -> later)
-                    .orElseThrow()
-                    .group(1);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Pattern.compile(variable + "=(\\S+)")
+                .matcher(read(server))
+                .results()
+                .reduce((_, later) -> later)
+                .orElseThrow()
+                .group(1);
     }
 
     /** Returns the value that the server's output assigns to a variable. */
