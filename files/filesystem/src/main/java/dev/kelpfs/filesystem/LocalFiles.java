@@ -9,10 +9,13 @@ import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -50,6 +53,31 @@ public record LocalFiles(
                 buckets,
                 masters,
                 readiness);
+    }
+
+    /** Returns whether the calling thread may read without {@link #whenCurrent}. Never blocks. */
+    public boolean isCurrent() {
+        return log.isCurrent();
+    }
+
+    /**
+     * Calls back, on any thread, once this filer has every change that was acknowledged before this call. Never blocks.
+     *
+     * @param callback receives the failure if there is no quorum
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // the callback receives the outcome
+    public void whenCurrent(Consumer<Optional<IOException>> callback) {
+        log.whenCurrent()
+                .whenComplete((_, failure) -> callback.accept(
+                        failure == null
+                                ? Optional.empty()
+                                : Optional.of(new MetadataUnavailableException(
+                                        "this filer has no quorum or is catching up"))));
+    }
+
+    /** Runs a request without read barriers, after {@link #whenCurrent} has succeeded. */
+    public <T> T assumingCurrent(Callable<T> request) throws Exception {
+        return log.assumingCurrent(request::call);
     }
 
     /** Looks up an entry without blocking, for use on event loops. Returns empty if it is not immediately available. */

@@ -12,8 +12,6 @@ import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.namespace.changelog.ChangeLog;
-import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.s3.limit.RequestLimits;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.protocol.BucketHosts;
@@ -25,7 +23,6 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Serves small object reads and STS calls directly on the event loop when all required data is in memory, and offloads
@@ -62,9 +59,9 @@ record SmallRequests(
         Request request = exchange.request();
         proxies.clean(request);
         if (memory.isPresent() && isPlainRead(request)) {
-            ChangeLog log = memory.get().files().log();
-            if (log.isCurrent()) read(exchange, gateway);
-            else log.whenCurrent().whenComplete((_, failure) -> exchange.later(() -> resume(exchange, log, failure)));
+            LocalFiles files = memory.get().files();
+            if (files.isCurrent()) read(exchange, gateway);
+            else files.whenCurrent(failure -> exchange.later(() -> resume(exchange, files, failure)));
             return;
         }
         long bytes = request.contentLength();
@@ -78,11 +75,11 @@ record SmallRequests(
     }
 
     /** Continues a read after a replica has caught up, or has failed to. */
-    private void resume(Exchange exchange, ChangeLog log, @Nullable Throwable failure) {
+    private void resume(Exchange exchange, LocalFiles files, Optional<IOException> failure) {
         try {
-            if (failure != null) throw new MetadataUnavailableException("this filer has no quorum or is catching up");
-            log.assumingCurrent(() -> {
-                read(exchange, request -> log.assumingCurrent(() -> gateway.handle(request)));
+            if (failure.isPresent()) throw failure.get();
+            files.assumingCurrent(() -> {
+                read(exchange, request -> files.assumingCurrent(() -> gateway.handle(request)));
                 return true;
             });
         } catch (Exception e) {
