@@ -99,6 +99,9 @@ final class RaftProperties {
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 2);
         // Requests are never resubmitted under the same call id, so the library's retry cache only takes memory.
         RaftServerConfigKeys.RetryCache.setExpiryTime(properties, time(Duration.ofSeconds(1)));
+        // A joining member is silent while it installs a snapshot. By default the library gives up on it after three
+        // election timeouts, and every new attempt starts the transfer again.
+        RaftServerConfigKeys.setStagingTimeout(properties, time(Duration.ofSeconds(20)));
         // A leader that lost its quorum may have the longest log, so no other member can be elected while it waits.
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, time(Duration.ofSeconds(1)));
     }
