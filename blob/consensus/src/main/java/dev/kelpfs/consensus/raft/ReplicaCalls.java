@@ -35,7 +35,7 @@ import org.apache.ratis.server.protocol.TermIndex;
  *
  * <p>Reads do not depend on clocks or leases. A leader's commit index covers every acknowledged write if a majority was
  * still in the leader's term after the read began. A follower vouches for itself in its request, so in a group of three
- * every read takes one round trip. Source: Ongaro, Consensus: Bridging Theory and Practice, section 6.4.
+ * every read takes one round trip. Source: Ongaro, Consensus: Bridging Theory and Practice, 2014, section 6.4.
  */
 final class ReplicaCalls {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
