@@ -21,6 +21,8 @@ import java.util.function.Supplier;
  * id and overrides the individual entries. Source: docs/protocol/filer.md, Hard links.
  */
 final class Entries {
+    private static final int MAX_LINK_READS = 100;
+
     private final Supplier<EntryReader> reader;
     private final InstantSource clock;
 
@@ -54,8 +56,22 @@ final class Entries {
 
     /** Returns an entry even if it has expired. */
     Optional<Entry> stored(EntryPath path) throws IOException {
-        Optional<Entry> found = reader.get().find(path).map(entry -> ImpliedDirectory.at(path, entry));
-        return found.isPresent() && !found.get().getHardLinkId().isEmpty() ? Optional.of(shared(found.get())) : found;
+        Optional<Entry> found = unresolved(path);
+        for (int attempt = 1; found.isPresent() && !found.get().getHardLinkId().isEmpty(); attempt++) {
+            Entry linked = found.get();
+            Entry resolved = shared(linked);
+            // Lookups take no locks, so the path may have been unlinked before the shared state was read.
+            found = unresolved(path);
+            if (found.filter(again -> again.getHardLinkId().equals(linked.getHardLinkId()))
+                    .isPresent()) return Optional.of(resolved);
+            if (attempt == MAX_LINK_READS)
+                throw new IOException(path + " was replaced " + attempt + " times while it was read");
+        }
+        return found;
+    }
+
+    private Optional<Entry> unresolved(EntryPath path) throws IOException {
+        return reader.get().find(path).map(entry -> ImpliedDirectory.at(path, entry));
     }
 
     /**

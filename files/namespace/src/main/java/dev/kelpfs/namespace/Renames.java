@@ -65,7 +65,8 @@ final class Renames {
         writes.createParents(change, to, source, origin);
         boolean hasContents = EntryMode.isDirectory(source) && !change.entries.isEmpty(from);
         change.held.requireLink(source);
-        Entry moved = withCtime(source, change.entries.now());
+        // The replaced target may have been another link to the same file, which lowered the link count.
+        Entry moved = withCtime(change.entries.sharedState(source).orElse(source), change.entries.now());
         if (!moved.getHardLinkId().isEmpty()) HardLinks.write(change.steps(), moved);
         change.steps().move(from, to, source, moved, origin);
         if (!hasContents) return Optional.empty();
