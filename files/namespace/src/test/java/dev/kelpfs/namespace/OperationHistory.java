@@ -1,17 +1,13 @@
 package dev.kelpfs.namespace;
 
-import java.util.BitSet;
-import java.util.HashSet;
+import dev.kelpfs.testkit.Linearizability;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/**
- * A linearizability checker. Searches depth-first, with memoization, for an order of concurrent operations on one
- * directory that explains their results (J. M. Wing and C. Gong, Testing and Verifying Concurrent Objects, 1993).
- */
+/** Concurrent operations on one directory, and their sequential model. */
 final class OperationHistory {
     static final List<String> NAMES = List.of("a", "b", "c");
 
@@ -52,31 +48,18 @@ final class OperationHistory {
      */
     record Call(Operation operation, String result, long called, long returned) {}
 
-    private record SearchState(BitSet done, Map<String, Integer> files) {}
-
     static boolean isLinearizable(List<Call> history) {
-        return isLinearizable(history, new BitSet(), Map.of(), new HashSet<>());
+        return Linearizability.violation(
+                        Map.of(),
+                        history.stream().map(OperationHistory::modeled).toList())
+                .isEmpty();
     }
 
-    private static boolean isLinearizable(
-            List<Call> history, BitSet done, Map<String, Integer> files, Set<SearchState> visited) {
-        if (done.cardinality() == history.size()) return true;
-        if (!visited.add(new SearchState((BitSet) done.clone(), files))) return false;
-        // An operation can come next only if no remaining operation returned before it was invoked.
-        long earliestReturn = Long.MAX_VALUE;
-        for (int i = done.nextClearBit(0); i < history.size(); i = done.nextClearBit(i + 1)) {
-            earliestReturn = Math.min(earliestReturn, history.get(i).returned);
-        }
-        for (int i = done.nextClearBit(0); i < history.size(); i = done.nextClearBit(i + 1)) {
-            Call call = history.get(i);
-            if (call.called > earliestReturn) continue;
+    private static Linearizability.Call<Map<String, Integer>> modeled(Call call) {
+        return new Linearizability.Call<>(call.toString(), call.called, call.returned, true, files -> {
             Map<String, Integer> after = new TreeMap<>(files);
-            if (!apply(call.operation, after).equals(call.result)) continue;
-            done.set(i);
-            if (isLinearizable(history, done, after, visited)) return true;
-            done.clear(i);
-        }
-        return false;
+            return apply(call.operation, after).equals(call.result) ? Optional.of(after) : Optional.empty();
+        });
     }
 
     /** Applies the operation to the model and returns its result. */
