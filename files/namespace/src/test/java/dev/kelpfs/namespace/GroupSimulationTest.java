@@ -1,6 +1,7 @@
 package dev.kelpfs.namespace;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.SimulatedGroup.Defect;
@@ -86,8 +87,10 @@ class GroupSimulationTest {
                 group,
                 deleter,
                 () -> {},
-                () -> other.create(numbered(1), GroupWorkload.file(MANY + 2), WriteOptions.DEFAULT),
-                () -> other.create(numbered(MANY), GroupWorkload.file(MANY + 3), WriteOptions.DEFAULT),
+                // The first batch listed this file, but the second deletes it.
+                () -> other.create(numbered(1010), GroupWorkload.file(MANY + 2), WriteOptions.DEFAULT),
+                () -> {},
+                () -> other.create(numbered(1), GroupWorkload.file(MANY + 3), WriteOptions.DEFAULT),
                 () -> other.change(List.of(rescued, outside), changes -> {
                     changes.delete(rescued, DeleteOptions.DEFAULT.keepingData());
                     return changes.create(outside, GroupWorkload.file(MANY + 1), WriteOptions.DEFAULT);
@@ -116,6 +119,30 @@ class GroupSimulationTest {
         renamer.publishRenames();
 
         assertThat(renamer.log.moves().recorded()).isEmpty();
+        group.settle();
+    }
+
+    @Test
+    void writeBelowRenamedDirectoryWaitsForItsEvents() throws Exception {
+        SimulatedGroup group = new SimulatedGroup(new Seed(1), Defect.NONE);
+        SimulatedMember renamer = group.members.get(0);
+        SimulatedMember writer = group.members.get(1);
+        renamer.namespace.create(EntryPath.parse("/old/file"), GroupWorkload.file(1), WriteOptions.DEFAULT);
+        renamer.namespace.rename(EntryPath.parse("/old"), EntryPath.parse("/new"), Origin.LOCAL);
+        int[] attempts = {0};
+
+        writer.namespace.edit(
+                EntryPath.parse("/new/file"),
+                _ -> {
+                    if (++attempts[0] == 2) {
+                        renamer.publishRenames();
+                        assertThatNoException().isThrownBy(writer::catchUp);
+                    }
+                    return GroupWorkload.file(2);
+                },
+                WriteOptions.DEFAULT);
+
+        assertThat(attempts[0]).isEqualTo(2);
         group.settle();
     }
 
