@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 /**
  * Checks whether concurrent calls have a sequential order that explains their results, in which each call takes effect
  * between its invocation and its response. It sweeps over the responses, and keeps every state that some order of the
- * calls so far can reach. Source: G. Lowe, Testing for Linearizability, 2017, just-in-time linearization.
+ * calls so far can reach. Source: Lowe, Testing for Linearizability, 2017, just-in-time linearization.
  *
  * @param <S> the state of the sequential model, an immutable value
  */
