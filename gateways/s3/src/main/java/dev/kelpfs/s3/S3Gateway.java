@@ -117,8 +117,9 @@ final class S3Gateway implements BlockingHandler {
             return services.monitor
                     .observe(
                             exchange,
-                            () -> services.objects.files().current(
-                                    () -> BucketCacheTree.during(() -> handle(request, exchange, early))),
+                            () -> services.objects
+                                    .files()
+                                    .current(() -> BucketCacheTree.during(() -> handle(request, exchange, early))),
                             S3Errors::outcome)
                     .header(REQUEST_ID, exchange.id());
         } catch (S3Exception e) {

@@ -28,10 +28,19 @@ final class Machine implements AutoCloseable {
     private @Nullable ManagedProcess process;
 
     Machine(TestDirectory directory, SimulatedNetwork network, int number) throws IOException {
+        this(directory, network, number, List.of());
+    }
+
+    /** Creates a machine whose server listens on further ports, which the caller releases. */
+    Machine(TestDirectory directory, SimulatedNetwork network, int number, List<PortPair> more) throws IOException {
         this.directory = directory;
         this.network = network;
         this.number = number;
-        network.join(number, List.of(ports.http(), ports.grpc()));
+        network.join(
+                number,
+                Stream.concat(Stream.of(ports), more.stream())
+                        .flatMap(pair -> Stream.of(pair.http(), pair.grpc()))
+                        .toList());
     }
 
     int number() {
@@ -51,11 +60,13 @@ final class Machine implements AutoCloseable {
     /**
      * Starts the server without waiting.
      *
-     * @param command the subcommand; the host name and port flags are added automatically
+     * @param command the subcommand; the host name and port flags are added automatically, and for {@code server} the
+     *     port is the master's
      */
     void run(String command, String... flags) {
+        String portFlag = command.equals("server") ? "-master.port=" : "-port=";
         List<String> arguments =
-                new ArrayList<>(List.of(command, "-ip=" + SimulatedNetwork.name(number), "-port=" + ports.http()));
+                new ArrayList<>(List.of(command, "-ip=" + SimulatedNetwork.name(number), portFlag + ports.http()));
         arguments.addAll(List.of(flags));
         network.listening(number, true);
         process = ManagedProcess.start(WeedLauncher.plan(SimulatedNetwork.name(number), directory.path(), arguments)

@@ -87,7 +87,7 @@ public final class ForcedRecovery implements AutoCloseable {
     public Plan plan() throws IOException {
         for (KnownNames known : records.masters().filers()) {
             String group = known.getFiler().getGroup();
-            if (known.getFiler().getStore() == signature && !group.equals(records.group()))
+            if (known.getFiler().getStore() == log.signature() && !group.equals(records.group()))
                 throw new IOException("this store belongs to another filer group; pass -filerGroup=" + group);
         }
         List<String> members = records.read().getMembersList();

@@ -1,10 +1,10 @@
 package dev.kelpfs.filer.rpc;
 
-import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.namespace.Namespace;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.replication.FilerGroup;
+import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.lock.FileLocks;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.filer.PosixLockRequest;

@@ -1,0 +1,143 @@
+package dev.kelpfs.system;
+
+import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.rpc.RpcRuntime;
+import dev.kelpfs.testkit.Await;
+import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.testkit.net.PortPair;
+import dev.kelpfs.testkit.net.SimulatedNetwork;
+import dev.kelpfs.wire.kelp.FilerGroupGrpc;
+import dev.kelpfs.wire.kelp.FilerGroupMember;
+import dev.kelpfs.wire.kelp.FilerGroupStatus;
+import dev.kelpfs.wire.kelp.FilerGroupStatusRequest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** Three {@code weed server -s3} processes in a simulated network, whose gateways accept anonymous requests. */
+final class GatewayCluster implements AutoCloseable {
+    private static final int NODES = 3;
+    private static final long STATUS_TIMEOUT_SECONDS = 5;
+
+    record Node(Machine machine, PortPair volumePorts, PortPair filerPorts, PortPair s3Ports) {
+        String filer() {
+            return SimulatedNetwork.name(machine.number()) + ":" + filerPorts.http();
+        }
+
+        String s3() {
+            return SimulatedNetwork.name(machine.number()) + ":" + s3Ports.http();
+        }
+    }
+
+    private final SimulatedNetwork network;
+    private final Path identities;
+    private final List<Node> nodes = new ArrayList<>();
+    private final List<PortPair> reserved = new ArrayList<>();
+    private final HttpFiles http = new HttpFiles();
+    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    private final RpcRuntime rpc = RpcRuntime.start(1, threads);
+
+    GatewayCluster(TestDirectory directory) throws IOException {
+        network = new SimulatedNetwork(directory.path(), NODES);
+        identities = Files.writeString(directory.resolve("identities.json"), """
+                {"identities": [{"name": "anonymous", "actions": ["Admin", "Read", "Write", "List"]}]}
+                """);
+        for (int number = 1; number <= NODES; number++) {
+            List<PortPair> ports = List.of(PortPair.reserve(), PortPair.reserve(), PortPair.reserve());
+            reserved.addAll(ports);
+            nodes.add(
+                    new Node(new Machine(directory, network, number, ports), ports.get(0), ports.get(1), ports.get(2)));
+        }
+    }
+
+    List<Node> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    List<Node> others(Node node) {
+        return nodes.stream().filter(other -> other != node).toList();
+    }
+
+    SimulatedNetwork network() {
+        return network;
+    }
+
+    /** Starts a node without waiting. */
+    void start(Node node) {
+        node.machine.run(
+                "server",
+                "-s3",
+                "-dir=" + node.machine.data(),
+                "-master.peers="
+                        + nodes.stream().map(each -> each.machine.address()).collect(Collectors.joining(",")),
+                "-master.defaultReplication=001",
+                "-master.electionTimeout=1s",
+                "-volume.port=" + node.volumePorts.http(),
+                "-volume.max=1000",
+                "-volume.preStopSeconds=0",
+                "-filer.port=" + node.filerPorts.http(),
+                "-s3.port=" + node.s3Ports.http(),
+                "-s3.config=" + identities);
+    }
+
+    /**
+     * Waits until the cluster tolerates a failure: every node is ready, and votes in the masters' group and in the
+     * filers'.
+     *
+     * @return the metadata leader
+     */
+    Node awaitHealthy() throws InterruptedException {
+        for (Node node : nodes) {
+            Await.until(
+                    node.s3() + " is ready",
+                    Await.MAX_TIMEOUT,
+                    () -> http.get(node.s3() + "/readyz").status() == 200);
+            Await.until(node.machine + " is a member of the masters' group", Await.MAX_TIMEOUT, () -> {
+                var status =
+                        http.get(node.machine.address() + "/cluster/status").json();
+                return !status.path("Leader").asString("").isEmpty()
+                        && status.path("WaitsFor").asString("").isEmpty();
+            });
+        }
+        return Await.value("all filers vote and agree on their leader", Await.MAX_TIMEOUT, this::agreedLeader);
+    }
+
+    private Optional<Node> agreedLeader() {
+        List<String> leaders = new ArrayList<>();
+        // New channels have no reconnect backoff from the time when a node was down.
+        try (RpcChannels channels = new RpcChannels(rpc)) {
+            for (Node node : nodes) {
+                FilerGroupStatus status = FilerGroupGrpc.newBlockingStub(
+                                channels.to(ServerAddress.parse(SimulatedNetwork.reach(node.filer()))))
+                        .withDeadlineAfter(STATUS_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .status(FilerGroupStatusRequest.getDefaultInstance());
+                long voters = status.getMembersList().stream()
+                        .filter(FilerGroupMember::getIsVoter)
+                        .count();
+                if (voters != NODES || status.getLeader().isEmpty()) return Optional.empty();
+                leaders.add(ServerAddress.parse(status.getLeader()).http());
+            }
+        }
+        return nodes.stream()
+                .filter(node -> leaders.stream().allMatch(node.filer()::equals))
+                .findFirst();
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(node -> node.machine.close());
+        reserved.forEach(PortPair::close);
+        network.close();
+        http.close();
+        rpc.close();
+        threads.shutdownNow();
+    }
+}
