@@ -31,12 +31,16 @@ import java.util.random.RandomGenerator;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A Raft log whose members all serve reads and writes. A member sends its commands to the leader and learns their
  * results by applying them to its own {@link DurableState}. Calls continue across leader changes. Thread-safe.
  */
 public final class ReplicatedLog implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedLog.class);
+
     /** The maximum size of a command. */
     public static final int MAX_COMMAND_BYTES = 8 << 20;
 
@@ -186,6 +190,7 @@ public final class ReplicatedLog implements AutoCloseable {
                     if (!leader.equals(replica.division().getInfo().getLeaderId())) continue;
                     return learn(leader, response.get(remaining, TimeUnit.NANOSECONDS));
                 } catch (ExecutionException | TimeoutException | CancellationException e) {
+                    LOG.debug("a call to the leader failed", e);
                     problem = "leader " + routes.address(leader).http() + " did not confirm the request";
                 } finally {
                     inFlight.remove(response);

@@ -36,7 +36,9 @@ public final class FilerRegistry {
 
     /** Replaces a group's record, unless another update was based on the same version and came first. */
     void update(FilerGroupRecord record) {
-        if (record.getVersion() == group(record.getGroup()).getVersion() + 1) restore(record);
+        FilerGroupRecord current = groups.get(record.getGroup());
+        // The first record may have any version, so that a state can be copied into an empty log.
+        if (current == null || record.getVersion() == current.getVersion() + 1) restore(record);
     }
 
     /**
@@ -51,7 +53,15 @@ public final class FilerRegistry {
     void put(RegisteredFiler filer) {
         if (filer.getForgotten()) {
             filers.remove(key(filer));
-            groups.values().removeIf(group -> group.getStore() == filer.getStore());
+            groups.values().removeIf(group -> group.getStore() == filer.getStore() && group.getEpoch() == 0);
+            // Keep the epoch of a recovered group, which fences its former members.
+            groups.replaceAll((name, group) -> group.getStore() != filer.getStore()
+                    ? group
+                    : FilerGroupRecord.newBuilder()
+                            .setGroup(name)
+                            .setVersion(group.getVersion() + 1)
+                            .setEpoch(group.getEpoch())
+                            .build());
         } else {
             filers.put(key(filer), filer);
         }

@@ -29,9 +29,10 @@ public final class StateReplay {
                     .addAllMissing(state.getMissingList())
                     .build()));
         }
-        if (state.getFilersCount() > 0) {
+        if (state.getFilersCount() + state.getFilerGroupsCount() > 0) {
             commands.add(StateCommands.changeRegistry(ChangeRegistry.newBuilder()
                     .addAllFilers(state.getFilersList())
+                    .addAllFilerGroups(state.getFilerGroupsList())
                     .build()));
         }
         if (state.getMastersTakenOutCount() > 0) {

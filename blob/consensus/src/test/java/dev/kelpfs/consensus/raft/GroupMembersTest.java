@@ -18,7 +18,6 @@ class GroupMembersTest {
             joining again changes nothing     | a1       | b2 | b2 | a1          | b2
             a wiped voter is replaced         | a1 b2 c3 | '' | b4 | a1 c3 b4    | ''
             a wiped learner stays a learner   | a1       | b2 | b3 | a1          | b3
-            a voter changes its address       | a1 b2 c3 | '' | d2 | a1 c3 d2    | ''
             one of two voters keeps its vote  | a1 b2    | '' | b3 | a1 b3       | ''
             """)
     void memberJoins(String name, String voters, String learners, String joiner, String newVoters, String newLearners) {

@@ -2,6 +2,7 @@ package dev.kelpfs.consensus.state;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.wire.kelp.ChangeRegistry;
+import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import dev.kelpfs.wire.kelp.MissingVolume;
 import dev.kelpfs.wire.kelp.PostponedRepair;
@@ -79,6 +80,13 @@ final class RandomCommands {
                     .setGroup("g" + random.nextInt(3))
                     .setAddress("f" + random.nextInt(3) + ":8888")
                     .setForgotten(random.nextInt(4) == 0));
+        }
+        if (random.nextBoolean()) {
+            change.addFilerGroups(FilerGroupRecord.newBuilder()
+                    .setGroup("g" + random.nextInt(3))
+                    .setVersion(random.nextInt(1, 4))
+                    .setStore(random.nextInt(3))
+                    .setEpoch(random.nextInt(2)));
         }
         return change.build();
     }
