@@ -28,6 +28,7 @@ public final class Server implements AutoCloseable {
     private final List<Runnable> onLeave;
     private final AtomicBoolean hasLeft = new AtomicBoolean();
     private final StopDeadline stop;
+    private volatile boolean isClosed;
     /** Components to close, in reverse order of registration. */
     @GuardedBy("this")
     private final Deque<AutoCloseable> components;
@@ -95,6 +96,11 @@ public final class Server implements AutoCloseable {
         return address;
     }
 
+    /** Returns whether {@link #close} has been called. Never blocks. */
+    public boolean isClosed() {
+        return isClosed;
+    }
+
     /** Returns an additional port by name ({@code metrics}, or a name chosen by the server), if there is one. */
     public OptionalInt port(String name) {
         Integer port = ports.get(name);
@@ -135,6 +141,7 @@ public final class Server implements AutoCloseable {
      */
     @Override
     public synchronized void close() {
+        isClosed = true;
         if (components.isEmpty()) return;
         stop.start();
         LOG.info("{} {} stopping", kind, address);

@@ -38,6 +38,7 @@ public final class LocalVolumes {
     private static final int MAX_CORRUPT = 10_000;
     private static final Duration CORRUPT_TTL = Duration.ofMinutes(10);
 
+    private final Server server;
     private final String url;
     private final InProcessFiles files;
     /**
@@ -50,20 +51,16 @@ public final class LocalVolumes {
             .executor(Runnable::run)
             .build();
 
-    /**
-     * Creates an accessor.
-     *
-     * @param url the {@code host:port} under which the masters list the volume server
-     */
-    private LocalVolumes(String url, InProcessFiles files) {
-        this.url = url;
+    private LocalVolumes(Server server, InProcessFiles files) {
+        this.server = server;
+        // The address under which the masters list the volume server.
+        this.url = server.address().http();
         this.files = files;
     }
 
     /** Returns the volumes of an in-process server, or empty if it is not a volume server. */
     public static Optional<LocalVolumes> of(Server server) {
-        return server.offered(InProcessFiles.class)
-                .map(files -> new LocalVolumes(server.address().http(), files));
+        return server.offered(InProcessFiles.class).map(files -> new LocalVolumes(server, files));
     }
 
     /**
@@ -183,6 +180,8 @@ public final class LocalVolumes {
 
     /** Returns whether this server is among the given locations of a volume. */
     boolean isAt(List<Location> servers) {
+        // After a restart, another instance serves this address.
+        if (server.isClosed()) return false;
         for (Location server : servers) {
             if (server.url().equals(url)) return true;
         }
