@@ -21,7 +21,9 @@ class UnconfirmedCommitTest {
         member.log.beginUploads(List.of(ChunkIds.of(GroupWorkload.chunk(1)).orElseThrow()));
         group.losesConfirmations = true;
         assertThatThrownBy(() -> member.namespace.create(path, GroupWorkload.file(1), WriteOptions.DEFAULT))
-                .isInstanceOf(MetadataUnavailableException.class);
+                .isInstanceOfSatisfying(
+                        MetadataUnavailableException.class,
+                        failure -> assertThat(failure.isAfterProposal()).isTrue());
         group.losesConfirmations = false;
 
         member.namespace.create(path, GroupWorkload.file(2), WriteOptions.DEFAULT);

@@ -105,7 +105,9 @@ final class CallCompletion {
                 Status.FAILED_PRECONDITION.withDescription(rejected.getMessage());
             case NamespaceException rejected -> Status.UNKNOWN.withDescription(rejected.getMessage());
             case EntryPathException invalidPath -> Status.INVALID_ARGUMENT.withDescription(invalidPath.getMessage());
-            case MetadataUnavailableException noQuorum -> Status.UNAVAILABLE.withDescription(noQuorum.getMessage());
+            // Clients resend a request that ends with UNAVAILABLE, possibly to another filer.
+            case MetadataUnavailableException noQuorum
+            when !noQuorum.isAfterProposal() -> Status.UNAVAILABLE.withDescription(noQuorum.getMessage());
             case KelpException masters
             when masters.getCause() instanceof StatusRuntimeException rpcFailure
                     && rpcFailure.getStatus().getCode() == Status.Code.INVALID_ARGUMENT -> rpcFailure.getStatus();

@@ -175,7 +175,11 @@ public final class Replica {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for another filer's change");
         }
-        return commits.commit(transaction);
+        try {
+            return commits.commit(transaction);
+        } catch (MetadataUnavailableException e) {
+            throw new MetadataUnavailableException(e);
+        }
     }
 
     private void propose(List<PendingCommit> group) throws IOException {
