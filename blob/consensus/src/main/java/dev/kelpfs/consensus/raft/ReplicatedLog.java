@@ -13,9 +13,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -74,7 +74,7 @@ public final class ReplicatedLog implements AutoCloseable {
     private final ReplicaCalls calls;
     private final Environment environment;
     /** Calls to the leader that are in flight. They are abandoned when the leader changes, since it may be frozen. */
-    private final Set<CompletableFuture<CommitPoint>> inFlight = ConcurrentHashMap.newKeySet();
+    private final Map<Thread, CompletableFuture<CommitPoint>> inFlight = new ConcurrentHashMap<>();
 
     private final Thread reader = Thread.ofVirtual().name("kelp-raft-read").unstarted(this::serveReads);
     /** The read barrier that has not been requested from the leader yet, which new readers may therefore share. */
@@ -116,7 +116,7 @@ public final class ReplicatedLog implements AutoCloseable {
                 settings.routes(),
                 environment);
         environment.leaderCalls.open(log.calls);
-        log.onLeadership(_ -> log.inFlight.forEach(call -> call.cancel(false)));
+        log.onLeadership(_ -> log.inFlight.values().forEach(call -> call.cancel(false)));
         log.reader.start();
         return log;
     }
@@ -185,7 +185,7 @@ public final class ReplicatedLog implements AutoCloseable {
             }
             if (leader != null) {
                 CompletableFuture<CommitPoint> response = call.apply(leader);
-                inFlight.add(response);
+                inFlight.put(Thread.currentThread(), response);
                 try {
                     if (!leader.equals(replica.division().getInfo().getLeaderId())) continue;
                     return learn(leader, response.get(remaining, TimeUnit.NANOSECONDS));
@@ -193,7 +193,7 @@ public final class ReplicatedLog implements AutoCloseable {
                     LOG.debug("a call to the leader failed", e);
                     problem = "leader " + routes.address(leader).http() + " did not confirm the request";
                 } finally {
-                    inFlight.remove(response);
+                    inFlight.remove(Thread.currentThread());
                 }
             }
             ticker.sleep(RETRY_BACKOFF);

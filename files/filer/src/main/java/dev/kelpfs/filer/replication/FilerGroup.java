@@ -273,24 +273,24 @@ public final class FilerGroup implements AutoCloseable {
                 started().self.withBothPorts());
         List<String> rivals =
                 filers.withOtherStore(log.signature(), record.getMembersList(), started().self::isSameServer);
-        switch (GroupDecision.of(local, record, registered, rivals)) {
-            case GroupDecision.Reject(String reason) -> {
-                // This filer may have founded the Raft group since the caller checked.
-                return member == null ? Optional.of(reason) : Optional.empty();
-            }
-            case GroupDecision.Join(List<String> others) -> {
-                return join(others);
-            }
+        return switch (GroupDecision.of(local, record, registered, rivals)) {
+            // This filer may have founded the Raft group since the caller checked.
+            case GroupDecision.Reject(String reason) -> member == null ? Optional.of(reason) : Optional.empty();
+            case GroupDecision.Join(List<String> others) -> join(others);
             case GroupDecision.Own(FilerGroupRecord claim) -> {
-                try {
-                    isOwner = claim.equals(record) || records.replace(claim);
-                } catch (KelpException e) {
-                    LOG.debug("failed to claim the filer group", e);
-                }
-                if (isOwner) serveStandalone();
-                return Optional.empty();
+                claim(claim, record);
+                yield Optional.empty();
             }
+        };
+    }
+
+    private void claim(FilerGroupRecord claim, FilerGroupRecord current) {
+        try {
+            isOwner = claim.equals(current) || records.replace(claim);
+        } catch (KelpException e) {
+            LOG.debug("failed to claim the filer group", e);
         }
+        if (isOwner) serveStandalone();
     }
 
     private synchronized void serveStandalone() {
