@@ -168,6 +168,7 @@ enum RpcPermissions {
               Write large
               Transact large
               Versions
+              Resolve
             kelp_pb.EntriesStreams
               Create
               Modify

@@ -1,18 +1,19 @@
 package dev.kelpfs.filerclient;
 
+import static dev.kelpfs.filerclient.FilerCalls.entries;
+
 import com.google.protobuf.MessageLite;
-import dev.kelpfs.filerclient.FilerCalls.RetrySafety;
+import dev.kelpfs.filerclient.FilerCalls.WithoutIds;
 import dev.kelpfs.rpc.UnaryStreamPool;
+import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc.SeaweedFilerBlockingStub;
 import dev.kelpfs.wire.kelp.ConditionalCreate;
 import dev.kelpfs.wire.kelp.ConditionalRename;
 import dev.kelpfs.wire.kelp.ContentWrite;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
-import dev.kelpfs.wire.kelp.EntriesGrpc.EntriesBlockingStub;
 import dev.kelpfs.wire.kelp.EntriesGrpc.EntriesStub;
 import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
-import dev.kelpfs.wire.kelp.EntryRefusal;
 import dev.kelpfs.wire.kelp.LockedPaths;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -22,7 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Changes with preconditions that the filer checks atomically. Rejections are returned in the outcome. Only Kelp filers
+ * Changes with preconditions that the filer checks atomically. Each takes effect exactly once, even across a failover. Rejections are returned in the outcome, and mean that nothing was changed. Only Kelp filers
  * support these requests. Thread-safe.
  *
  * <p>Source: docs/protocol/filer.md, Conditional changes.
@@ -40,74 +41,44 @@ public final class ConditionalChanges {
 
     /** Creates a file or directory. */
     public EntryOutcome create(ConditionalCreate request) throws FilerException {
-        return calls.call(
-                "creation of " + request.getCreate().getDirectory() + "/"
-                        + request.getCreate().getEntry().getName(),
-                request.getCreate().getOExcl() ? RetrySafety.UNSAFE : RetrySafety.SAFE,
-                (filer, address) -> isSmall(request)
-                        ? creations.call(filer.getChannel(), request, remainingNanos(filer))
-                        : entries(filer).create(request));
+        CreateEntryRequest create = request.getCreate();
+        return change(
+                "creation of " + create.getDirectory() + "/" + create.getEntry().getName(), (filer, address, id) -> {
+                    ConditionalCreate sent = request.toBuilder().setId(id).build();
+                    return isSmall(sent)
+                            ? creations.call(filer.getChannel(), sent, remainingNanos(filer))
+                            : entries(filer).create(sent);
+                });
     }
 
     /** Atomically moves a file or an entire directory tree. */
     public EntryOutcome rename(ConditionalRename request) throws FilerException {
-        return calls.call(
+        return change(
                 "rename of " + request.getFrom() + " to " + request.getTo(),
-                RetrySafety.UNSAFE,
-                (filer, address) -> entries(filer).rename(request));
+                (filer, address, id) ->
+                        entries(filer).rename(request.toBuilder().setId(id).build()));
     }
 
     /** Appends data to a file that has a single writer. */
     public EntryOutcome write(ContentWrite request) throws FilerException {
-        return callUnambiguously(
+        return change(
                 "write to " + request.getPath(),
-                request.getLast() ? RetrySafety.UNSAFE : RetrySafety.SAFE,
-                (filer, address) -> entries(filer).write(request));
+                (filer, address, id) ->
+                        entries(filer).write(request.toBuilder().setId(id).build()));
     }
 
-    /** Partially updates a file or directory. Retried if the response is lost, unless it appends. */
+    /** Partially updates a file or directory. */
     public EntryOutcome modify(EntryModification request) throws FilerException {
-        return calls.call(
-                "modification of " + request.getPath(),
-                retrySafety(request),
-                (filer, address) -> modify(filer, request));
-    }
-
-    /**
-     * Like {@link #modify}, but returns a rejection only if nothing was changed, so that the caller can safely delete
-     * its new chunks.
-     *
-     * @throws FilerException also if the rejection follows an attempt that got no response and may have taken effect
-     */
-    public EntryOutcome modifyUnambiguously(EntryModification request) throws FilerException {
-        return callUnambiguously(
-                "modification of " + request.getPath(),
-                retrySafety(request),
-                (filer, address) -> modify(filer, request));
-    }
-
-    private EntryOutcome modify(SeaweedFilerBlockingStub filer, EntryModification request) {
-        return isSmall(request)
-                ? modifications.call(filer.getChannel(), request, remainingNanos(filer))
-                : entries(filer).modify(request);
-    }
-
-    private static RetrySafety retrySafety(EntryModification request) {
-        return request.hasAppendedAt() ? RetrySafety.UNSAFE : RetrySafety.SAFE;
-    }
-
-    /** Sends a request, and returns a rejection only if it is certain that nothing was changed. */
-    private EntryOutcome callUnambiguously(
-            String operation, RetrySafety retrySafety, FilerCalls.Request<EntryOutcome> request) throws FilerException {
-        int[] attempts = new int[1];
-        EntryOutcome outcome = calls.call(operation, retrySafety, (filer, address) -> {
-            attempts[0]++;
-            return request.send(filer, address);
+        return change("modification of " + request.getPath(), (filer, address, id) -> {
+            EntryModification sent = request.toBuilder().setId(id).build();
+            return isSmall(sent)
+                    ? modifications.call(filer.getChannel(), sent, remainingNanos(filer))
+                    : entries(filer).modify(sent);
         });
-        if (attempts[0] == 1 || outcome.getRefusal() == EntryRefusal.ENTRY_ACCEPTED) return outcome;
-        throw new FilerException(
-                FilerException.Reason.OUTCOME_UNKNOWN,
-                outcome.getReason() + "; an earlier attempt got no response and may have taken effect");
+    }
+
+    private EntryOutcome change(String operation, FilerCalls.Change<EntryOutcome> change) throws FilerException {
+        return calls.change(operation, List.of(), WithoutIds.FAIL, change, outcome -> outcome);
     }
 
     /**
@@ -151,19 +122,21 @@ public final class ConditionalChanges {
 
     private <T> T transact(LockedPaths begin, Transaction.Step<T> step) throws IOException {
         IOException[] failed = new IOException[1];
-        List<T> result = new ArrayList<>(1);
-        calls.call("transaction on " + begin.getPathsList(), RetrySafety.UNSAFE, (filer, address) -> {
+        // The results of the step's runs. Only the last one can have been committed.
+        List<T> results = new ArrayList<>(1);
+        change("transaction on " + begin.getPathsList(), (filer, address, id) -> {
+            EntriesStub stub = EntriesGrpc.newStub(filer.getChannel())
+                    .withDeadline(filer.getCallOptions().getDeadline());
             try {
-                EntriesStub stub = EntriesGrpc.newStub(filer.getChannel())
-                        .withDeadline(filer.getCallOptions().getDeadline());
-                result.add(Transaction.run(stub, begin, step));
+                Transaction.run(
+                        stub, begin.toBuilder().setId(id).build(), transaction -> results.add(step.run(transaction)));
             } catch (IOException e) {
                 failed[0] = e;
             }
-            return result;
+            return EntryOutcome.getDefaultInstance();
         });
         if (failed[0] != null) throw failed[0];
-        return result.get(0);
+        return results.get(results.size() - 1);
     }
 
     private static boolean isSmall(MessageLite request) {
@@ -172,10 +145,5 @@ public final class ConditionalChanges {
 
     private static long remainingNanos(SeaweedFilerBlockingStub filer) {
         return Objects.requireNonNull(filer.getCallOptions().getDeadline()).timeRemaining(TimeUnit.NANOSECONDS);
-    }
-
-    private static EntriesBlockingStub entries(SeaweedFilerBlockingStub filer) {
-        return EntriesGrpc.newBlockingStub(filer.getChannel())
-                .withDeadline(filer.getCallOptions().getDeadline());
     }
 }

@@ -2,6 +2,7 @@ package dev.kelpfs.filerclient;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.filerclient.ChangeSessions.Session;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.rpc.ConnectFailures;
 import dev.kelpfs.rpc.GrpcStatusText;
@@ -9,25 +10,43 @@ import dev.kelpfs.rpc.Outage;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc.SeaweedFilerBlockingStub;
+import dev.kelpfs.wire.kelp.ChangeId;
+import dev.kelpfs.wire.kelp.ChangeReceipt;
+import dev.kelpfs.wire.kelp.EntriesGrpc;
+import dev.kelpfs.wire.kelp.EntriesGrpc.EntriesBlockingStub;
+import dev.kelpfs.wire.kelp.EntryOutcome;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the filer that last responded, failing over to the next filer if that one is unreachable. A request
- * that may have reached a filer is retried only if it is idempotent. Thread-safe; all calls block.
+ * that may have reached a filer is sent again only if that is harmless, or a filer has confirmed that it did not and will not
+ * take effect. Thread-safe; all calls block.
  */
 final class FilerCalls {
     private static final long INITIAL_BACKOFF_MILLIS = 100;
     private static final long MAX_BACKOFF_MILLIS = 3_000;
 
-    /** Whether a request may be retried when the outcome of the previous attempt is unknown. */
-    enum RetrySafety {
-        SAFE,
-        UNSAFE
+    /** What to do after a lost response if the filer does not support change ids, like SeaweedFS. */
+    enum WithoutIds {
+        /** Send the change again, as SeaweedFS's own clients do. */
+        RESEND,
+        FAIL
+    }
+
+    /** One attempt at a change. If its message has no field for the id, it uses {@link #withId}. */
+    @FunctionalInterface
+    interface Change<A> {
+        A send(SeaweedFilerBlockingStub filer, ServerAddress address, ChangeId id) throws FilerException;
     }
 
     /** One request to one filer. */
@@ -42,33 +61,128 @@ final class FilerCalls {
     private volatile int preferred;
 
     private final Outage outage;
+    private final ChangeSessions sessions;
 
     FilerCalls(FilerClientOptions options, RpcChannels channels) {
         this.options = options;
         this.channels = channels;
+        this.sessions = new ChangeSessions(options.ticker(), options.clock());
         this.outage = new Outage(options.ticker());
     }
 
     /**
-     * Like {@link #call(String, List, RetrySafety, Request)}, for requests that have no paths or that only Kelp filers
-     * support.
+     * Like {@link #call(String, List, Request)}, for requests that have no paths or that only Kelp filers support.
      */
-    <A> A call(String operation, RetrySafety retrySafety, Request<A> request) throws FilerException {
-        return call(operation, List.of(), retrySafety, request);
+    <A> A call(String operation, Request<A> request) throws FilerException {
+        return call(operation, List.of(), request);
     }
 
     /**
-     * Sends a request, with failover and retries.
+     * Sends a request that is harmless to repeat, even after other clients' changes, with failover and retries.
      *
      * @param operation describes the request in error messages
      * @param paths the absolute paths in the request; needed to classify SeaweedFS's errors
      * @throws FilerException if a filer rejected the request, or no filer was reached within the retry timeout
      */
-    <A> A call(String operation, List<String> paths, RetrySafety retrySafety, Request<A> request)
+    <A> A call(String operation, List<String> paths, Request<A> request) throws FilerException {
+        return send(operation, paths, new Attempts<>(request));
+    }
+
+    /**
+     * Like {@link #call(String, List, Request)}, for a change that must take effect at most once.
+     *
+     * @param recovered returns the result of a change that was committed although its response was lost
+     */
+    <A> A change(
+            String operation,
+            List<String> paths,
+            WithoutIds withoutIds,
+            Change<A> change,
+            Function<EntryOutcome, A> recovered)
             throws FilerException {
+        return send(operation, paths, new ChangeAttempts<>(operation, withoutIds, change, recovered).attempts);
+    }
+
+    /** The attempts at one request. */
+    private static final class Attempts<A> {
+        final Request<A> request;
+
+        /** Whether an attempt got no response, and may have taken effect or still do so. */
+        boolean isInDoubt;
+
+        Attempts(Request<A> request) {
+            this.request = request;
+        }
+    }
+
+    /** Sends a change, and resolves each attempt that got no response before it makes another. */
+    private final class ChangeAttempts<A> {
+        final Attempts<A> attempts = new Attempts<>(this::send);
+        private final String operation;
+        private final WithoutIds withoutIds;
+        private final Change<A> change;
+        private final Function<EntryOutcome, A> recovered;
+        private @Nullable Unanswered unanswered;
+
+        ChangeAttempts(String operation, WithoutIds withoutIds, Change<A> change, Function<EntryOutcome, A> recovered) {
+            this.operation = operation;
+            this.withoutIds = withoutIds;
+            this.change = change;
+            this.recovered = recovered;
+        }
+
+        private A send(SeaweedFilerBlockingStub filer, ServerAddress address) throws FilerException {
+            Optional<EntryOutcome> committed = unanswered == null ? Optional.empty() : resolve(filer, unanswered);
+            if (committed.isPresent()) return recovered.apply(committed.get());
+            unanswered = null;
+            Session session = sessions.begin();
+            try {
+                A response = change.send(filer, address, session.id());
+                session.release();
+                return response;
+            } catch (StatusRuntimeException e) {
+                if (ConnectFailures.isUnsent(e.getStatus())) session.release();
+                else unanswered = new Unanswered(session, address, e);
+                throw e;
+            }
+        }
+
+        /** Returns the outcome of an attempt that was committed, or empty if the change may be sent again. */
+        private Optional<EntryOutcome> resolve(SeaweedFilerBlockingStub filer, Unanswered lost) throws FilerException {
+            try {
+                ChangeReceipt receipt = entries(filer).resolve(lost.session.id());
+                if (receipt.hasOutcome()) return Optional.of(receipt.getOutcome());
+                if (lost.session.isResolvable()) {
+                    attempts.isInDoubt = false;
+                    return Optional.empty();
+                }
+            } catch (StatusRuntimeException e) {
+                if (hasNoResponse(e.getStatus())) throw e;
+                if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED && withoutIds == WithoutIds.RESEND)
+                    return Optional.empty();
+            }
+            throw withoutResponse(operation, lost.filer, lost.failure, true);
+        }
+    }
+
+    private record Unanswered(Session session, ServerAddress filer, StatusRuntimeException failure) {}
+
+    /** Returns a stub that sends a change's id as a header. */
+    static SeaweedFilerBlockingStub withId(SeaweedFilerBlockingStub filer, ChangeId id) {
+        Metadata header = new Metadata();
+        header.put(ChangeIdHeader.KEY, id);
+        return filer.withInterceptors(MetadataUtils.newAttachHeadersInterceptor(header));
+    }
+
+    /** Returns a stub for Kelp's own calls with the same channel, headers and deadline. */
+    static EntriesBlockingStub entries(SeaweedFilerBlockingStub filer) {
+        return EntriesGrpc.newBlockingStub(filer.getChannel())
+                .withDeadline(filer.getCallOptions().getDeadline());
+    }
+
+    private <A> A send(String operation, List<String> paths, Attempts<A> attempts) throws FilerException {
         Ticker ticker = options.ticker();
         long start = ticker.nanos();
-        boolean wasSent = false;
         for (int round = 0; ; round++) {
             StatusRuntimeException last = null;
             List<ServerAddress> filers = options.filers();
@@ -77,7 +191,7 @@ final class FilerCalls {
                 int index = (first + i) % filers.size();
                 ServerAddress filer = filers.get(index);
                 try {
-                    A response = request.send(stub(filer), filer);
+                    A response = attempts.request.send(stub(filer), filer);
                     preferred = index;
                     outage.end();
                     return response;
@@ -85,13 +199,12 @@ final class FilerCalls {
                     if (!hasNoResponse(e.getStatus())) {
                         outage.end();
                         FilerException rejected = FilerException.of(operation, filer, e, paths);
-                        throw wasSent ? rejected.afterUnansweredAttempt() : rejected;
+                        throw attempts.isInDoubt ? rejected.afterUnansweredAttempt() : rejected;
                     }
-                    wasSent |= !ConnectFailures.isUnsent(e.getStatus());
-                    if (wasSent && retrySafety == RetrySafety.UNSAFE) throw withoutResponse(operation, filer, e, true);
+                    attempts.isInDoubt |= !ConnectFailures.isUnsent(e.getStatus());
                     last = e;
                 } catch (FilerException e) {
-                    throw wasSent ? e.afterUnansweredAttempt() : e;
+                    throw attempts.isInDoubt && e.reason() != Reason.OUTCOME_UNKNOWN ? e.afterUnansweredAttempt() : e;
                 }
             }
             long ownMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - start);
@@ -101,8 +214,11 @@ final class FilerCalls {
             long remainingMillis = options.retryTimeout().toMillis() - elapsedMillis;
             if (remainingMillis <= 0)
                 throw withoutResponse(
-                        operation, filers.size() == 1 ? filers.get(0) : filers, Objects.requireNonNull(last), wasSent);
-            pause(operation, Math.min(remainingMillis, backoffMillis(round)));
+                        operation,
+                        filers.size() == 1 ? filers.get(0) : filers,
+                        Objects.requireNonNull(last),
+                        attempts.isInDoubt);
+            pause(operation, Math.min(remainingMillis, backoffMillis(round)), attempts.isInDoubt);
         }
     }
 
@@ -140,12 +256,13 @@ final class FilerCalls {
         return Math.min(MAX_BACKOFF_MILLIS, INITIAL_BACKOFF_MILLIS << Math.min(round, 5));
     }
 
-    private void pause(String operation, long millis) throws FilerException {
+    private void pause(String operation, long millis, boolean isInDoubt) throws FilerException {
         try {
             options.ticker().sleep(Duration.ofMillis(millis));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new FilerException(Reason.UNREACHABLE, operation + " was interrupted", e);
+            throw new FilerException(
+                    isInDoubt ? Reason.OUTCOME_UNKNOWN : Reason.UNREACHABLE, operation + " was interrupted", e);
         }
     }
 }

@@ -1,18 +1,23 @@
 package dev.kelpfs.filerclient;
 
+import static dev.kelpfs.filerclient.FilerCalls.entries;
+import static dev.kelpfs.filerclient.FilerCalls.withId;
+
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.EntryName;
-import dev.kelpfs.filerclient.FilerCalls.RetrySafety;
+import dev.kelpfs.filerclient.FilerCalls.WithoutIds;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.wire.filer.AppendToEntryRequest;
+import dev.kelpfs.wire.filer.AppendToEntryResponse;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
 import dev.kelpfs.wire.filer.AtomicRenameEntryRequest;
+import dev.kelpfs.wire.filer.AtomicRenameEntryResponse;
 import dev.kelpfs.wire.filer.CacheRemoteObjectToLocalClusterRequest;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.CreateEntryResponse;
@@ -33,10 +38,9 @@ import dev.kelpfs.wire.filer.StatisticsRequest;
 import dev.kelpfs.wire.filer.StatisticsResponse;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
 import dev.kelpfs.wire.filer.UpdateEntryRequest;
+import dev.kelpfs.wire.filer.UpdateEntryResponse;
 import dev.kelpfs.wire.kelp.AssignedData;
 import dev.kelpfs.wire.kelp.DirectoryVersionsRequest;
-import dev.kelpfs.wire.kelp.EntriesGrpc;
-import dev.kelpfs.wire.kelp.EntriesGrpc.EntriesBlockingStub;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -59,8 +63,10 @@ import java.util.function.Function;
  * }
  * }</pre>
  *
- * <p>Idempotent requests are retried if their response is lost. A retry may overwrite another client's concurrent
- * change; to prevent that, use the conditions of {@link CreateEntryRequest} and {@link UpdateEntryRequest}.
+ * <p>With Kelp filers, every change takes effect exactly once, even if its response is lost or the filer fails over. The
+ * outcome is unknown only if no filer responds within the retry timeout, or the metadata store fails. A SeaweedFS filer
+ * cannot tell whether it has applied a change, so unconditional writes and deletes are sent again, which may overwrite
+ * another client's concurrent change.
  */
 public final class FilerClient implements AutoCloseable {
     private static final int MAX_FETCH_HOURS = 6;
@@ -110,7 +116,6 @@ public final class FilerClient implements AutoCloseable {
     public GetFilerConfigurationResponse configuration() throws FilerException {
         return calls.call(
                 "configuration request",
-                RetrySafety.SAFE,
                 (filer, address) -> filer.getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
 
@@ -122,7 +127,6 @@ public final class FilerClient implements AutoCloseable {
     public void requireReachable(Duration limit) throws FilerException {
         calls.call(
                 "configuration request",
-                RetrySafety.SAFE,
                 (filer, address) -> filer.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)
                         .getFilerConfiguration(GetFilerConfigurationRequest.getDefaultInstance()));
     }
@@ -138,7 +142,6 @@ public final class FilerClient implements AutoCloseable {
             return Optional.of(calls.call(
                     "lookup of " + path,
                     List.of(path),
-                    RetrySafety.SAFE,
                     (filer, address) -> filer.lookupDirectoryEntry(request).getEntry()));
         } catch (FilerException e) {
             if (e.reason() == Reason.NOT_FOUND) return Optional.empty();
@@ -155,7 +158,6 @@ public final class FilerClient implements AutoCloseable {
                 LookupDirectoryEntryRequest.newBuilder().setDirectory("/").build();
         return calls.call(
                 "lookup of /",
-                RetrySafety.SAFE,
                 (filer, address) -> filer.lookupDirectoryEntry(root).getLogTsNs());
     }
 
@@ -171,7 +173,6 @@ public final class FilerClient implements AutoCloseable {
                 .build();
         return calls.call(
                 "version request",
-                RetrySafety.SAFE,
                 (filer, address) -> entries(filer.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS))
                         .versions(request)
                         .getVersionsList());
@@ -193,7 +194,7 @@ public final class FilerClient implements AutoCloseable {
                 .setPrefix(prefix)
                 .setLimit(limit)
                 .build();
-        return calls.call("listing of " + directory, List.of(directory), RetrySafety.SAFE, (filer, address) -> {
+        return calls.call("listing of " + directory, List.of(directory), (filer, address) -> {
             List<Entry> page = new ArrayList<>();
             filer.listEntries(request).forEachRemaining(response -> page.add(response.getEntry()));
             return page;
@@ -203,7 +204,7 @@ public final class FilerClient implements AutoCloseable {
     /**
      * Creates an entry or replaces an existing one, creating missing parents.
      *
-     * @return the response, which includes the change event unless nothing changed
+     * @return the response, which includes the change event unless nothing changed or the original response was lost
      * @throws FilerException ALREADY_EXISTS if {@code o_excl} is set and the name is taken
      */
     public CreateEntryResponse create(CreateEntryRequest request) throws FilerException {
@@ -223,23 +224,22 @@ public final class FilerClient implements AutoCloseable {
         String path = join(request.getDirectory(), request.getEntry().getName());
         String operation = "creation of " + path;
         boolean isConditional = request.getOExcl() || request.hasCondition();
-        return calls.call(
-                operation, List.of(path), isConditional ? RetrySafety.UNSAFE : RetrySafety.SAFE, (filer, address) -> {
+        return calls.change(
+                operation,
+                List.of(path),
+                isConditional ? WithoutIds.FAIL : WithoutIds.RESEND,
+                (filer, address, id) -> {
                     InBandError error = new InBandError(path);
-                    CreateEntryResponse response = sending.send(error.capture(filer), address);
+                    CreateEntryResponse response = sending.send(error.capture(withId(filer, id)), address);
                     if (response.getError().isEmpty()) return response;
                     ErrorCode code = FilerException.codeOf(response.getErrorCode(), error.code(response.getError()));
                     throw FilerException.of(operation, address, code, response.getError());
-                });
+                },
+                outcome -> CreateEntryResponse.getDefaultInstance());
     }
 
     private static String join(String directory, String name) {
         return directory.endsWith("/") ? directory + name : directory + "/" + name;
-    }
-
-    private static EntriesBlockingStub entries(SeaweedFilerBlockingStub filer) {
-        return EntriesGrpc.newBlockingStub(filer.getChannel())
-                .withDeadline(filer.getCallOptions().getDeadline());
     }
 
     /**
@@ -250,11 +250,12 @@ public final class FilerClient implements AutoCloseable {
     public void update(UpdateEntryRequest request) throws FilerException {
         boolean isConditional = request.hasCondition() || request.getExpectedExtendedCount() > 0;
         String path = join(request.getDirectory(), request.getEntry().getName());
-        calls.call(
+        calls.change(
                 "update of " + path,
                 List.of(path),
-                isConditional ? RetrySafety.UNSAFE : RetrySafety.SAFE,
-                (filer, address) -> filer.updateEntry(request));
+                isConditional ? WithoutIds.FAIL : WithoutIds.RESEND,
+                (filer, address, id) -> withId(filer, id).updateEntry(request),
+                outcome -> UpdateEntryResponse.getDefaultInstance());
     }
 
     /** Appends chunks to a file, creating it if necessary. */
@@ -265,11 +266,12 @@ public final class FilerClient implements AutoCloseable {
                 .setEntryName(name.name())
                 .addAllChunks(chunks)
                 .build();
-        calls.call(
+        calls.change(
                 "append to " + path,
                 List.of(path),
-                RetrySafety.UNSAFE,
-                (filer, address) -> filer.appendToEntry(request));
+                WithoutIds.FAIL,
+                (filer, address, id) -> withId(filer, id).appendToEntry(request),
+                outcome -> AppendToEntryResponse.getDefaultInstance());
     }
 
     /** Returns the API for conditional changes (compare-and-set), which only Kelp filers support. */
@@ -280,9 +282,7 @@ public final class FilerClient implements AutoCloseable {
     /** Returns the cluster's capacity and usage. */
     public StatisticsResponse statistics() throws FilerException {
         return calls.call(
-                "statistics request",
-                RetrySafety.SAFE,
-                (filer, address) -> filer.statistics(StatisticsRequest.getDefaultInstance()));
+                "statistics request", (filer, address) -> filer.statistics(StatisticsRequest.getDefaultInstance()));
     }
 
     /**
@@ -294,12 +294,18 @@ public final class FilerClient implements AutoCloseable {
     public boolean delete(DeleteEntryRequest request) throws FilerException {
         String path = join(request.getDirectory(), request.getName());
         String operation = "deletion of " + path;
-        return calls.call(operation, List.of(path), RetrySafety.SAFE, (filer, address) -> {
-            InBandError error = new InBandError(path);
-            DeleteEntryResponse response = error.capture(filer).deleteEntry(request);
-            if (response.getError().isEmpty()) return response.hasMetadataEvent();
-            throw FilerException.of(operation, address, error.code(response.getError()), response.getError());
-        });
+        return calls.change(
+                operation,
+                List.of(path),
+                WithoutIds.RESEND,
+                (filer, address, id) -> {
+                    InBandError error = new InBandError(path);
+                    DeleteEntryResponse response =
+                            error.capture(withId(filer, id)).deleteEntry(request);
+                    if (response.getError().isEmpty()) return response.hasMetadataEvent();
+                    throw FilerException.of(operation, address, error.code(response.getError()), response.getError());
+                },
+                outcome -> true);
     }
 
     /** Atomically moves a file or an entire directory tree. */
@@ -318,11 +324,12 @@ public final class FilerClient implements AutoCloseable {
     public void rename(AtomicRenameEntryRequest request) throws FilerException {
         String from = join(request.getOldDirectory(), request.getOldName());
         String to = join(request.getNewDirectory(), request.getNewName());
-        calls.call(
+        calls.change(
                 "rename of " + from + " to " + to,
                 List.of(from, to),
-                RetrySafety.UNSAFE,
-                (filer, address) -> filer.atomicRenameEntry(request));
+                WithoutIds.FAIL,
+                (filer, address, id) -> withId(filer, id).atomicRenameEntry(request),
+                outcome -> AtomicRenameEntryResponse.getDefaultInstance());
     }
 
     /**
@@ -349,7 +356,6 @@ public final class FilerClient implements AutoCloseable {
         return calls.call(
                 "remote fetch of " + path,
                 List.of(path),
-                RetrySafety.SAFE,
                 (filer, address) -> filer.withDeadlineAfter(MAX_FETCH_HOURS, TimeUnit.HOURS)
                         .cacheRemoteObjectToLocalCluster(request)
                         .getEntry());
@@ -357,28 +363,30 @@ public final class FilerClient implements AutoCloseable {
 
     /** Acquires, releases or renews file locks. Acquiring never blocks. Source: docs/protocol/filer.md, File locks */
     public PosixLockResponse lock(PosixLockRequest request) throws FilerException {
-        return calls.call(
-                "lock request for " + request.getKey(), RetrySafety.SAFE, (filer, address) -> filer.posixLock(request));
+        return calls.call("lock request for " + request.getKey(), (filer, address) -> filer.posixLock(request));
     }
 
     /** Returns the value of a key in the filer's key-value store, or an empty value if the key does not exist. */
     public ByteString value(ByteString key) throws FilerException {
         KvGetRequest request = KvGetRequest.newBuilder().setKey(key).build();
         return calls.call(
-                "key-value get",
-                RetrySafety.SAFE,
-                (filer, address) -> filer.kvGet(request).getValue());
+                "key-value get", (filer, address) -> filer.kvGet(request).getValue());
     }
 
     /** Stores a value under a key. An empty value removes the key. */
     public void putValue(ByteString key, ByteString value) throws FilerException {
         KvPutRequest request =
                 KvPutRequest.newBuilder().setKey(key).setValue(value).build();
-        calls.call("key-value put", RetrySafety.SAFE, (filer, address) -> {
-            String error = filer.kvPut(request).getError();
-            if (error.isEmpty()) return error;
-            throw FilerException.of("key-value put", address, ErrorCode.OTHER, error);
-        });
+        calls.change(
+                "key-value put",
+                List.of(),
+                WithoutIds.RESEND,
+                (filer, address, id) -> {
+                    String error = withId(filer, id).kvPut(request).getError();
+                    if (error.isEmpty()) return error;
+                    throw FilerException.of("key-value put", address, ErrorCode.OTHER, error);
+                },
+                outcome -> "");
     }
 
     /**
@@ -399,7 +407,7 @@ public final class FilerClient implements AutoCloseable {
                 .setDataNode(requested.node())
                 .build();
         String operation = "assignment for " + path;
-        return calls.call(operation, List.of(path), RetrySafety.SAFE, (stub, address) -> {
+        return calls.call(operation, List.of(path), (stub, address) -> {
             InBandError error = new InBandError(path);
             SeaweedFilerBlockingStub filer = error.capture(stub);
             AssignedData assigned = extensions.call(

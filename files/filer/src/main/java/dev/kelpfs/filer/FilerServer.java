@@ -46,13 +46,11 @@ import dev.kelpfs.namespace.rules.PathPlacement;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.RocksDbStore;
 import dev.kelpfs.namespace.store.external.StoreOwner;
-import dev.kelpfs.rpc.ResponseTrailers;
 import dev.kelpfs.serving.RequestMetrics;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
-import io.grpc.ServerInterceptors;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -172,6 +170,15 @@ public final class FilerServer {
                         config.placement().collection(),
                         chunks,
                         placement)));
+        server.addComponent(new PeriodicTask(
+                        "change receipt retention",
+                        Thread.ofVirtual().name("kelp-filer-receipts").factory(),
+                        environment.ticker(),
+                        RETENTION_INTERVAL,
+                        () -> {
+                            if (log.isLeader()) namespace.receipts().dropExpired();
+                        })
+                .start());
         // Only for the embedded store: an external database may be shared with other filers.
         if (config.database().isEmpty())
             server.addComponent(new EmptyStoreDeregistration(namespace, members, log, environment.ticker()));
@@ -249,7 +256,7 @@ public final class FilerServer {
         server.grpc(new DigestCalls(namespace, server.threads()));
         EntriesService entries = new EntriesService(service, files);
         EntryStreams streams = new EntryStreams(entries);
-        server.grpc(() -> ServerInterceptors.intercept(entries, new ResponseTrailers()));
+        server.grpc(entries.intercepted());
         server.grpc(streams);
         if (group.isEmpty()) {
             Optional<String> conflict =

@@ -5,6 +5,7 @@ import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
@@ -35,6 +36,11 @@ public final class Changes {
         this.change = change;
         this.writes = writes;
         this.deletes = deletes;
+    }
+
+    /** Attributes the whole transaction to the client's change that the origin identifies. Call this first. */
+    public void actFor(Origin origin) {
+        change.actFor(origin);
     }
 
     /** Looks up an entry and locks it until the transaction ends. */

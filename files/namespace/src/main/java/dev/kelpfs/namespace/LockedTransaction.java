@@ -1,9 +1,13 @@
 package dev.kelpfs.namespace;
 
 import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.ClientChange;
 import dev.kelpfs.namespace.changelog.DroppedCollections;
+import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
+import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
+import dev.kelpfs.wire.kelp.EntryOutcome;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
@@ -19,7 +23,10 @@ final class LockedTransaction {
     private final ChangeLog log;
     private final int maxSteps;
     private final boolean isFromGateway;
+    private final ChangeReceipts receipts;
     private StoreTransaction transaction;
+    private Optional<ClientChange> client = Optional.empty();
+    private boolean hasCommitted;
 
     /**
      * Starts a transaction.
@@ -29,10 +36,17 @@ final class LockedTransaction {
      * @param isFromGateway whether it comes from an S3 gateway, which authorizes bypassing GOVERNANCE mode locks itself
      */
     LockedTransaction(
-            PathLocks.Held held, ChangeLog log, InstantSource clock, int maxSteps, int attempt, boolean isFromGateway) {
+            PathLocks.Held held,
+            ChangeLog log,
+            ChangeReceipts receipts,
+            InstantSource clock,
+            int maxSteps,
+            int attempt,
+            boolean isFromGateway) {
         this.isFromGateway = isFromGateway;
         this.held = held;
         this.log = log;
+        this.receipts = receipts;
         this.maxSteps = maxSteps;
         this.transaction = log.begin(attempt);
         this.entries = new Entries(() -> transaction.entries(), clock);
@@ -55,6 +69,11 @@ final class LockedTransaction {
         return log.isReplicated();
     }
 
+    /** Makes every later commit fail if the origin's client has given up on the change. */
+    void actFor(Origin origin) {
+        client = origin.client();
+    }
+
     /** Commits the pending steps if they have reached the batch limit. Use only for changes that need not be atomic. */
     void commitIfLarge() throws IOException {
         if (transaction.size() >= maxSteps) commit();
@@ -66,13 +85,33 @@ final class LockedTransaction {
      * @return the last event, or empty if nothing changed or the change has no events
      */
     Optional<SubscribeMetadataResponse> commit() throws IOException {
+        return commit(Optional.empty());
+    }
+
+    /** Like {@link #commit()}, for the last steps of a change. If it is a client's, they include its receipt. */
+    Optional<SubscribeMetadataResponse> finish() throws IOException {
+        return finish(Entry.getDefaultInstance());
+    }
+
+    /** Like {@link #finish()}, for a change that wrote one entry. */
+    Optional<SubscribeMetadataResponse> finish(Entry written) throws IOException {
+        // A change that was committed in batches needs its receipt even if no steps are left.
+        boolean hasEffect = hasCommitted || transaction.size() > 0;
+        return commit(
+                client.filter(_ -> hasEffect).map(change -> change.outcome().apply(written)));
+    }
+
+    private Optional<SubscribeMetadataResponse> commit(Optional<EntryOutcome> outcome) throws IOException {
         StoreTransaction done = transaction;
         transaction = log.begin();
-        if (done.size() == 0) {
+        if (done.size() == 0 && outcome.isEmpty()) {
             done.requireUnchanged();
             return Optional.empty();
         }
-        List<SubscribeMetadataResponse> events = log.commit(done);
+        List<SubscribeMetadataResponse> events = client.isEmpty()
+                ? log.commit(done)
+                : receipts.commit(done, client.get().id(), outcome);
+        hasCommitted = true;
         return events.isEmpty() ? Optional.empty() : Optional.of(events.getLast());
     }
 }

@@ -42,6 +42,7 @@ public final class Namespace implements AutoCloseable {
 
     private final EntryStore store;
     private final ChangeLog log;
+    private final ChangeReceipts receipts;
     private final Transactions transactions;
     private final BucketPaths buckets;
     private final PathLocks locks = new PathLocks();
@@ -64,7 +65,8 @@ public final class Namespace implements AutoCloseable {
             ExecutorService threads) {
         this.store = store;
         this.log = log;
-        this.transactions = new Transactions(store, log, locks, clock);
+        this.receipts = new ChangeReceipts(store, log, clock);
+        this.transactions = new Transactions(store, log, locks, receipts, clock);
         this.buckets = buckets;
         this.entries = new Entries(transactions::reader, clock);
         PathGuard guard = new PathGuard(rules, buckets);
@@ -146,6 +148,11 @@ public final class Namespace implements AutoCloseable {
         } catch (NamespaceException e) {
             throw new IllegalStateException("no locks should be held yet", e);
         }
+    }
+
+    /** Returns the receipts of the changes that have an id in their {@link Origin}. */
+    public ChangeReceipts receipts() {
+        return receipts;
     }
 
     /** Looks up an entry. The root always exists. */
@@ -286,8 +293,9 @@ public final class Namespace implements AutoCloseable {
             throws NamespaceException, IOException {
         if (path.isRoot()) return new Written(root, Optional.empty());
         return transactions.run(List.of(path), DEFAULT_STEPS, false, change -> {
+            change.actFor(options.origin());
             Entry entry = writes.write(change, path, edit, options, alwaysNotify);
-            return new Written(entry, change.commit());
+            return new Written(entry, change.finish(entry));
         });
     }
 
@@ -327,8 +335,9 @@ public final class Namespace implements AutoCloseable {
             throws NamespaceException, IOException {
         if (path.isRoot()) return Optional.empty();
         return transactions.run(List.of(path), DEFAULT_STEPS, false, change -> {
+            change.actFor(options.origin());
             deletes.delete(change, path, options);
-            return change.commit();
+            return change.finish();
         });
     }
 
@@ -366,9 +375,10 @@ public final class Namespace implements AutoCloseable {
     private Optional<SubscribeMetadataResponse> move(EntryPath from, EntryPath to, RenameOptions options)
             throws NamespaceException, IOException {
         return transactions.run(List.of(from, to), MAX_STEPS_IN_CHANGE, false, change -> {
+            change.actFor(options.origin());
             Optional<DirectoryMove> contents = renames.rename(change, from, to, options);
             try {
-                Optional<SubscribeMetadataResponse> event = change.commit();
+                Optional<SubscribeMetadataResponse> event = change.finish();
                 if (contents.isPresent())
                     renamePublisher.start(event.orElseThrow().getTsNs(), contents.get(), change.held.handOver());
                 return event;
@@ -413,7 +423,7 @@ public final class Namespace implements AutoCloseable {
             try {
                 T result = body.run(changes);
                 isDecided = true;
-                change.commit();
+                change.finish();
                 return result;
             } catch (ConflictException e) {
                 isDecided = false;

@@ -22,14 +22,16 @@ final class Transactions {
     private final EntryStore store;
     private final ChangeLog log;
     private final PathLocks locks;
+    private final ChangeReceipts receipts;
     private final InstantSource clock;
     /** The calling thread's transaction, if its reads are validated. */
     private final ScopedValue<LockedTransaction> running = ScopedValue.newInstance();
 
-    Transactions(EntryStore store, ChangeLog log, PathLocks locks, InstantSource clock) {
+    Transactions(EntryStore store, ChangeLog log, PathLocks locks, ChangeReceipts receipts, InstantSource clock) {
         this.store = store;
         this.log = log;
         this.locks = locks;
+        this.receipts = receipts;
         this.clock = clock;
     }
 
@@ -65,7 +67,8 @@ final class Transactions {
                     for (int attempt = 1; attempt <= ConflictException.MAX_ATTEMPTS; attempt++) {
                         try {
                             return attempt(
-                                    new LockedTransaction(held, log, clock, maxSteps, attempt, isFromGateway), body);
+                                    new LockedTransaction(held, log, receipts, clock, maxSteps, attempt, isFromGateway),
+                                    body);
                         } catch (ConflictException e) {
                             // The local replica already has the conflicting change, so the next attempt can start now.
                         }
@@ -97,7 +100,7 @@ final class Transactions {
                     locks.acquire(paths.stream().map(PathLocks::key).collect(Collectors.toSet()), Duration.ZERO);
             if (free.isEmpty()) return;
             try (PathLocks.Held held = free.get()) {
-                body.run(new LockedTransaction(held, log, clock, maxSteps, 1, false));
+                body.run(new LockedTransaction(held, log, receipts, clock, maxSteps, 1, false));
             }
         } catch (ConflictException e) {
             // Another filer got there first.

@@ -217,7 +217,7 @@ final class FilerRequests {
             Entry changed = checkAccepted(
                             change.getPath(),
                             client.conditionally()
-                                    .modifyUnambiguously(change.addChunks(chunk).build()))
+                                    .modify(change.addChunks(chunk).build()))
                     .getEntry();
             mayBeReferenced = true;
             return changed;

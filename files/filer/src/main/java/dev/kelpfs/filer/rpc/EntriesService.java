@@ -20,12 +20,15 @@ import dev.kelpfs.namespace.RenameOptions;
 import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.namespace.Written;
 import dev.kelpfs.namespace.changelog.Origin;
+import dev.kelpfs.rpc.ResponseTrailers;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.CreateEntryResponse;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.kelp.AssignedData;
+import dev.kelpfs.wire.kelp.ChangeId;
+import dev.kelpfs.wire.kelp.ChangeReceipt;
 import dev.kelpfs.wire.kelp.ConditionalCreate;
 import dev.kelpfs.wire.kelp.ConditionalRename;
 import dev.kelpfs.wire.kelp.ContentPiece;
@@ -38,6 +41,8 @@ import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRefusal;
 import dev.kelpfs.wire.kelp.TransactionRequest;
 import dev.kelpfs.wire.kelp.TransactionResponse;
+import io.grpc.BindableService;
+import io.grpc.ServerInterceptors;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
@@ -80,6 +85,11 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         this.conditions = new WriteConditions(parts.clock());
         this.clock = parts.clock();
         this.modifications = new Modifications(parts.namespace(), parts.manifestWriter(), files);
+    }
+
+    /** Returns this service with the interceptors that it needs. */
+    public BindableService intercepted() {
+        return () -> ServerInterceptors.intercept(this, CallDetails.interceptor(), new ResponseTrailers());
     }
 
     @Override
@@ -128,6 +138,14 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         CallCompletion.respond(out, () -> versions.read(request));
     }
 
+    @Override
+    public void resolve(ChangeId id, StreamObserver<ChangeReceipt> out) {
+        CallCompletion.respond(out, () -> {
+            require(!CallDetails.checked(id).getSession().isEmpty(), "change id");
+            return namespace.receipts().resolve(id);
+        });
+    }
+
     private EntryOutcome create(ConditionalCreate request) throws StatusException, IOException {
         CreateEntryRequest create = request.getCreate();
         require(!create.getEntry().getName().isEmpty(), "entry name");
@@ -135,20 +153,23 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
                 EntryCalls.path(create.getDirectory(), create.getEntry().getName());
         WriteOptions options = WriteOptions.DEFAULT
                 .with(request.getNeedsDirectory() ? Parents.REQUIRED : Parents.CREATED_UNLESS_FILE)
-                .from(new Origin(create.getSignaturesList(), create.getIsFromOtherCluster()))
+                .from(new Origin(create.getSignaturesList(), create.getIsFromOtherCluster())
+                        .withId(CallDetails.checked(request.getId()), EntriesService::created))
                 .onlyIf(conditions.of(create.getCondition()));
         if (create.getOExcl()) options = options.onlyIf(Precondition.ABSENT);
         try {
             Written written = namespace.create(path, withTimestamps(create.getEntry()), options);
             manifestWriter.written(path, written.entry());
-            return EntryOutcome.newBuilder()
-                    .setEntry(withoutData(written.entry()))
-                    .build();
+            return created(written.entry());
         } catch (NamespaceException e) {
             EntryOutcome.Builder outcome = rejection(e);
             namespace.find(path).ifPresent(known -> outcome.setEntry(withoutData(known)));
             return outcome.build();
         }
+    }
+
+    private static EntryOutcome created(Entry entry) {
+        return EntryOutcome.newBuilder().setEntry(withoutData(entry)).build();
     }
 
     private Entry withTimestamps(Entry sent) {
@@ -165,7 +186,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         return entry.toBuilder().clearChunks().clearContent().build();
     }
 
-    private EntryOutcome rename(ConditionalRename request) throws IOException {
+    private EntryOutcome rename(ConditionalRename request) throws StatusException, IOException {
         EntryPath from = EntryPath.parse(request.getFrom());
         EntryPath to = EntryPath.parse(request.getTo());
         try {
@@ -176,7 +197,8 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
                             request.getReplaces(),
                             false,
                             Precondition.NONE,
-                            new Origin(request.getSignaturesList(), false)));
+                            new Origin(request.getSignaturesList(), false)
+                                    .withId(CallDetails.checked(request.getId()))));
             return EntryOutcome.getDefaultInstance();
         } catch (NamespaceException e) {
             return rejection(e).build();
@@ -185,9 +207,11 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
     private EntryOutcome write(ContentWrite request) throws StatusException, IOException {
         require(!request.getWriter().isEmpty(), "writer");
+        CallDetails.checked(request.getId());
         EntryPath path = EntryPath.parse(request.getPath());
         try {
-            if (request.getPiece().getContent().isEmpty()) return write(path, request);
+            if (request.getPiece().getContent().isEmpty())
+                return write(path, request, EntryOutcome.getDefaultInstance());
             require(
                     request.getPiece().getContent().size() <= MAX_PIECE_BYTES,
                     "content piece (at most " + MAX_PIECE_BYTES + " bytes)");
@@ -198,9 +222,10 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
                     path,
                     request.getPiece().getContent(),
                     writeSpec(request.getPiece(), ttl),
-                    stored -> write(path, request.toBuilder().addChunks(stored).build()).toBuilder()
-                            .setStored(stored)
-                            .build());
+                    stored -> write(
+                            path,
+                            request.toBuilder().addChunks(stored).build(),
+                            EntryOutcome.newBuilder().setStored(stored).build()));
         } catch (NamespaceException e) {
             return rejection(e).build();
         }
@@ -219,15 +244,17 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
                 .placed(new Place("", piece.getReplication(), "", "", "", ""));
     }
 
-    private EntryOutcome write(EntryPath path, ContentWrite request) throws NamespaceException, IOException {
-        WriteOptions defaults = WriteOptions.DEFAULT.withoutParents();
+    private EntryOutcome write(EntryPath path, ContentWrite request, EntryOutcome outcome)
+            throws NamespaceException, IOException {
+        WriteOptions defaults =
+                WriteOptions.DEFAULT.withoutParents().from(Origin.LOCAL.withId(request.getId(), _ -> outcome));
         WriteOptions options = request.getLast() ? defaults.complete() : defaults;
         Written written = namespace.edit(
                 path,
                 current -> written(writable(current, path, request), request),
                 request.getDurable() ? options.durably() : options);
         manifestWriter.written(path, written.entry());
-        return EntryOutcome.getDefaultInstance();
+        return outcome;
     }
 
     private static Entry writable(Optional<Entry> current, EntryPath path, ContentWrite request)

@@ -37,6 +37,7 @@ import dev.kelpfs.wire.filer.UpdateEntryResponse;
 import io.grpc.StatusException;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -87,7 +88,7 @@ final class EntryCalls {
         try {
             EntryPath path = path(request.getDirectory(), request.getEntry().getName());
             WriteOptions options = baseOptions
-                    .from(new Origin(request.getSignaturesList(), request.getIsFromOtherCluster()))
+                    .from(origin(request.getSignaturesList(), request.getIsFromOtherCluster()))
                     .onlyIf(conditions.of(request.getCondition()));
             if (request.getOExcl()) options = options.onlyIf(Precondition.ABSENT);
             if (request.getSkipCheckParentDirectory()) options = options.with(Parents.IMPLIED);
@@ -131,7 +132,7 @@ final class EntryCalls {
                 path,
                 current -> request.getEntry(),
                 WriteOptions.DEFAULT
-                        .from(new Origin(request.getSignaturesList(), request.getIsFromOtherCluster()))
+                        .from(origin(request.getSignaturesList(), request.getIsFromOtherCluster()))
                         .onlyIf(exists(path)
                                 .and(extendedIs(request.getExpectedExtendedMap()))
                                 .and(conditions.of(request.getCondition())))
@@ -193,7 +194,7 @@ final class EntryCalls {
         manifestWriter.written(
                 path,
                 namespace
-                        .append(path, request.getChunksList(), WriteOptions.DEFAULT)
+                        .append(path, request.getChunksList(), WriteOptions.DEFAULT.from(origin(List.of(), false)))
                         .entry());
         return AppendToEntryResponse.getDefaultInstance();
     }
@@ -215,7 +216,7 @@ final class EntryCalls {
                 },
                 request.getIsRecursive(),
                 request.getIsDeleteData(),
-                new Origin(request.getSignaturesList(), request.getIsFromOtherCluster()));
+                origin(request.getSignaturesList(), request.getIsFromOtherCluster()));
         DeleteEntryResponse.Builder response = DeleteEntryResponse.newBuilder();
         try {
             namespace.delete(path, options).ifPresent(response::setMetadataEvent);
@@ -232,12 +233,16 @@ final class EntryCalls {
         namespace.rename(
                 path(request.getOldDirectory(), request.getOldName()),
                 path(request.getNewDirectory(), request.getNewName()),
-                new Origin(request.getSignaturesList(), false));
+                origin(request.getSignaturesList(), false));
         return AtomicRenameEntryResponse.getDefaultInstance();
     }
 
     static EntryPath path(String directory, String name) throws StatusException {
         require(!directory.isEmpty(), "directory");
         return EntryPath.of(directory, name);
+    }
+
+    private static Origin origin(List<Integer> signatures, boolean fromOtherCluster) throws StatusException {
+        return new Origin(signatures, fromOtherCluster).withId(CallDetails.changeId());
     }
 }

@@ -69,7 +69,8 @@ final class EntryTransaction {
     private void run() throws Exception {
         TransactionRequest first = next();
         CallCompletion.require(first.hasBegin(), "initial paths (begin)");
-        origin = new Origin(first.getBegin().getSignaturesList(), false);
+        origin = new Origin(first.getBegin().getSignaturesList(), false)
+                .withId(CallDetails.checked(first.getBegin().getId()));
         List<EntryPath> paths =
                 first.getBegin().getPathsList().stream().map(EntryPath::parse).toList();
         EntryOutcome outcome = EntryOutcome.getDefaultInstance();
@@ -92,6 +93,7 @@ final class EntryTransaction {
      */
     private boolean step(Changes changes) throws NamespaceException, IOException {
         written.clear();
+        changes.actFor(origin);
         if (++attempt > 1)
             out.send(TransactionResponse.newBuilder().setRestarted(true).build());
         for (; ; ) {

@@ -152,7 +152,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         this.transactions = new TransactionCalls(parts.namespace, parts.clock);
         this.cluster = new ClusterCalls(parts.client, parts.namespace, parts.rules, parts.placement);
         this.subscriptions = new SubscriptionCalls(parts.log, parts.ticker, parts.self, parts.isStopping);
-        this.values = new KeyValueCalls(parts.store, parts.log);
+        this.values = new KeyValueCalls(parts.store, parts.log, parts.namespace.receipts());
         this.locks = new LockCalls(parts.locks);
         this.fileLocks = new FileLockRouter(parts.group, parts.namespace, parts.channels, parts.ticker);
         this.log = parts.log;

@@ -2,7 +2,10 @@ package dev.kelpfs.filer.rpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.kelpfs.namespace.ChangeReceipts;
 import dev.kelpfs.namespace.changelog.ChangeLog;
+import dev.kelpfs.namespace.changelog.ConflictException;
+import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.wire.filer.Entry;
@@ -10,6 +13,8 @@ import dev.kelpfs.wire.filer.KvGetRequest;
 import dev.kelpfs.wire.filer.KvGetResponse;
 import dev.kelpfs.wire.filer.KvPutRequest;
 import dev.kelpfs.wire.filer.KvPutResponse;
+import dev.kelpfs.wire.kelp.ChangeId;
+import dev.kelpfs.wire.kelp.EntryOutcome;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.IOException;
@@ -20,8 +25,10 @@ final class KeyValueCalls {
 
     private final EntryStore store;
     private final ChangeLog log;
+    private final ChangeReceipts receipts;
 
-    KeyValueCalls(EntryStore store, ChangeLog log) {
+    KeyValueCalls(EntryStore store, ChangeLog log, ChangeReceipts receipts) {
+        this.receipts = receipts;
         this.store = store;
         this.log = log;
     }
@@ -39,15 +46,14 @@ final class KeyValueCalls {
     }
 
     /** Stores a value. An empty value removes the key. */
-    KvPutResponse put(KvPutRequest request) throws StatusException {
+    KvPutResponse put(KvPutRequest request) throws StatusException, IOException {
         CallCompletion.require(!request.getKey().isEmpty(), "key");
         if (ChangeLog.isReservedKey(request.getKey())) {
             throw Status.INVALID_ARGUMENT
                     .withDescription("filer.store.id and keys starting with \"kelp.\" are reserved for the filer")
                     .asException();
         }
-        StoreTransaction change = log.begin();
-        change.putValue(request.getKey(), request.getValue());
+        ChangeId id = CallDetails.changeId();
         try {
             if (isLink(request.getKey())) {
                 throw Status.INVALID_ARGUMENT
@@ -55,10 +61,23 @@ final class KeyValueCalls {
                                 + " nothing was changed")
                         .asException();
             }
-            log.commit(change);
+            commit(request, id);
             return KvPutResponse.getDefaultInstance();
         } catch (IOException e) {
+            if (e instanceof MetadataUnavailableException && ChangeReceipts.isValid(id)) throw e;
             return KvPutResponse.newBuilder().setError(CallCompletion.inBand(e)).build();
+        }
+    }
+
+    private void commit(KvPutRequest request, ChangeId id) throws IOException {
+        log.awaitCurrent();
+        StoreTransaction change = log.begin();
+        change.putValue(request.getKey(), request.getValue());
+        try {
+            if (ChangeReceipts.isValid(id)) receipts.commit(change, id, Optional.of(EntryOutcome.getDefaultInstance()));
+            else log.commit(change);
+        } catch (ConflictException e) {
+            throw new MetadataUnavailableException("the change was aborted");
         }
     }
 

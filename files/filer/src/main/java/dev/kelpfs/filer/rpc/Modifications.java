@@ -37,16 +37,14 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
 
     EntryOutcome modify(EntryModification request) throws StatusException, IOException {
         EntryPath path = EntryPath.parse(request.getPath());
+        CallDetails.checked(request.getId());
         int bytes = request.getPiecesList().stream()
                 .mapToInt(piece -> piece.getContent().size())
                 .sum();
         require(bytes <= MAX_PIECE_BYTES, "content pieces (at most " + MAX_PIECE_BYTES + " bytes in total)");
         List<FileChunk> stored = new ArrayList<>();
         try {
-            Entry changed = modify(path, request, stored);
-            return EntryOutcome.newBuilder()
-                    .setEntry(ChunkIds.withText(changed))
-                    .build();
+            return modified(modify(path, request, stored));
         } catch (NamespaceException e) {
             return EntryOutcome.newBuilder()
                     .setRefusal(EntryTransaction.kind(e))
@@ -56,6 +54,10 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
             // The list is non-empty only if the request failed before the commit was attempted.
             files.discard(stored);
         }
+    }
+
+    private static EntryOutcome modified(Entry entry) {
+        return EntryOutcome.newBuilder().setEntry(ChunkIds.withText(entry)).build();
     }
 
     /**
@@ -91,8 +93,9 @@ record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWri
         }
         List<FileChunk> added = new ArrayList<>(request.getChunksList());
         added.addAll(stored.subList(inlineChunks.size(), stored.size()));
-        WriteOptions options =
-                WriteOptions.DEFAULT.withoutParents().from(new Origin(request.getSignaturesList(), false));
+        WriteOptions options = WriteOptions.DEFAULT
+                .withoutParents()
+                .from(new Origin(request.getSignaturesList(), false).withId(request.getId(), Modifications::modified));
         Written written = commit(
                 stored,
                 _ -> namespace.edit(

@@ -235,7 +235,13 @@ final class LogWriter {
     private void collect(PendingCommit waiting, long nowNanos, String owner, boolean isOwn) {
         StoreTransaction transaction = waiting.transaction;
         List<StoreChange> changes = waiting.changes;
-        changes.addAll(transaction.changes);
+        for (StoreChange change : transaction.changes) {
+            changes.add(
+                    change instanceof StoreChange.Append(var journal, long number, var bytes)
+                                    && number == StoreChange.Append.NEXT
+                            ? new StoreChange.Append(journal, next(nowNanos), bytes)
+                            : change);
+        }
         for (SubscribeMetadataResponse.Builder event : transaction.events) {
             EventNotification.Builder content = event.getEventNotificationBuilder();
             if (!content.getSignaturesList().contains(signature.getAsInt()))

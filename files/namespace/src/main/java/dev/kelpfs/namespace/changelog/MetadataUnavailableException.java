@@ -17,10 +17,19 @@ public final class MetadataUnavailableException extends KelpException {
         this.isAfterProposal = false;
     }
 
-    /** Marks a failure as that of a change which was already proposed. */
-    MetadataUnavailableException(MetadataUnavailableException cause) {
-        super(cause.getMessage() + "; the change may have taken effect", cause, Reason.UNAVAILABLE);
-        this.isAfterProposal = true;
+    /** Marks a failure as that of a change which was already proposed, or sent to the database. */
+    public MetadataUnavailableException(MetadataUnavailableException cause) {
+        this(cause.getMessage() + "; the change may have taken effect", cause, true);
+    }
+
+    private MetadataUnavailableException(String message, Throwable cause, boolean isAfterProposal) {
+        super(message, cause, Reason.UNAVAILABLE);
+        this.isAfterProposal = isAfterProposal;
+    }
+
+    /** Returns this failure for a client that asks for the outcome of a change before it sends the change again. */
+    public MetadataUnavailableException forChangeWithId() {
+        return new MetadataUnavailableException(String.valueOf(getMessage()), this, false);
     }
 
     /**

@@ -11,5 +11,7 @@ public enum Journal {
     /** Chunks whose data may be stored but that no entry references yet: {@link dev.kelpfs.wire.kelp.DataDeletion}. */
     UPLOADS,
     /** What reverts the writes that may reference unsynced data. Empty in a store that is durable on apply. */
-    UNDO
+    UNDO,
+    /** The keys of the clients' change receipts, numbered by the time when each was first written. */
+    SESSIONS
 }

@@ -22,7 +22,10 @@ public sealed interface StoreChange {
     record PutValue(ByteString key, ByteString value) implements StoreChange {}
 
     /** Creates or replaces a journal record. */
-    record Append(Journal journal, long number, ByteString bytes) implements StoreChange {}
+    record Append(Journal journal, long number, ByteString bytes) implements StoreChange {
+        /** In a transaction, stands for the next timestamp of the change log. Stores never see it. */
+        public static final long NEXT = 0;
+    }
 
     /** Removes all records with numbers from {@code first} to {@code last}, inclusive. */
     record Remove(Journal journal, long first, long last) implements StoreChange {}

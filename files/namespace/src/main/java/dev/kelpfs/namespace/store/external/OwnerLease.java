@@ -205,11 +205,34 @@ final class OwnerLease {
         try {
             if (isExpired()) renew();
             if (hasEnded.get()) throw ended();
-            database.write(changes);
+            writeConfirmed(changes);
         } finally {
             writing.unlock();
         }
-        confirm();
+    }
+
+    private void writeConfirmed(List<RowChange> changes) throws IOException {
+        try {
+            try {
+                database.write(changes);
+            } catch (IOException e) {
+                // Report a takeover as such, so that clients turn to the successor.
+                if (isDisplaced()) throw ended();
+                throw e;
+            }
+            confirm();
+        } catch (MetadataUnavailableException e) {
+            throw new MetadataUnavailableException(e);
+        }
+    }
+
+    private boolean isDisplaced() {
+        try {
+            confirm();
+        } catch (IOException e) {
+            LOG.debug("failed to confirm the lease", e);
+        }
+        return hasEnded.get();
     }
 
     /** Ends the lease, so that a successor can start immediately. */

@@ -1,0 +1,81 @@
+package dev.kelpfs.filerclient;
+
+import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Ticker;
+import dev.kelpfs.wire.kelp.ChangeId;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.BlockingDeque;
+import java.util.concurrent.LinkedBlockingDeque;
+
+/**
+ * Assigns the ids of changes. A filer stores one receipt per session, so sessions are reused, one change at a time.
+ * Thread-safe.
+ *
+ * <p>Source: docs/protocol/filer.md, Change ids.
+ */
+final class ChangeSessions {
+    private static final int SESSION_BYTES = 16;
+    private static final int MAX_IDLE = 1024;
+
+    /** How long a session is used for new changes. */
+    private static final Duration LIFETIME = Duration.ofHours(1);
+
+    /** How long after its start a session's receipt is certain to exist. Filers keep it for a day. */
+    private static final Duration RESOLVABLE = Duration.ofHours(12);
+
+    private final Ticker ticker;
+    private final InstantSource clock;
+    private final SecureRandom random = new SecureRandom();
+    private final BlockingDeque<Session> idle = new LinkedBlockingDeque<>(MAX_IDLE);
+
+    ChangeSessions(Ticker ticker, InstantSource clock) {
+        this.ticker = ticker;
+        this.clock = clock;
+    }
+
+    /** A session with a change in flight. Not thread-safe. */
+    final class Session {
+        private final ByteString name;
+        private final long startNanos = ticker.nanos();
+        private final Instant start = clock.instant();
+        private long sequence;
+
+        private Session() {
+            byte[] bytes = new byte[SESSION_BYTES];
+            random.nextBytes(bytes);
+            this.name = ByteString.copyFrom(bytes);
+        }
+
+        ChangeId id() {
+            return ChangeId.newBuilder().setSession(name).setSequence(sequence).build();
+        }
+
+        /** Returns whether a missing receipt still proves that the change was not committed. */
+        boolean isResolvable() {
+            return isYoungerThan(RESOLVABLE);
+        }
+
+        /** Checks both clocks, because the ticker stops while the machine is suspended. */
+        private boolean isYoungerThan(Duration age) {
+            return ticker.since(startNanos).compareTo(age) < 0
+                    && clock.instant().isBefore(start.plus(age));
+        }
+
+        /** Makes the session available for another change. The filer must be done with the current one. */
+        void release() {
+            idle.offerFirst(this);
+        }
+    }
+
+    /** Returns a session whose id is that of a new change. */
+    Session begin() {
+        Session session = idle.pollFirst();
+        while (session != null && !session.isYoungerThan(LIFETIME)) session = idle.pollFirst();
+        if (session == null) session = new Session();
+        session.sequence++;
+        return session;
+    }
+}
