@@ -65,7 +65,6 @@
     <module>sdk/junit</module>
     <module>sdk/clients</module>
     <module>testing/architecture-tests</module>
-    <module>testing/benchmarks</module>
     <module>testing/system-tests</module>
   </modules>
 
@@ -141,6 +140,7 @@
     <plexus-compiler.version>2.13.0</plexus-compiler.version>
     <ecj.version>3.32.0</ecj.version>
     <jacoco.version>0.8.16</jacoco.version>
+    <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
   </properties>
 
@@ -214,6 +214,7 @@
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
+      <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>${hdrhistogram.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
       <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
 
@@ -456,6 +457,11 @@
       </build>
     </profile>
     <profile>
+      <!-- Adds the benchmarks and their tests. ./bench builds with this profile. -->
+      <id>benchmarks</id>
+      <modules><module>testing/benchmarks</module></modules>
+    </profile>
+    <profile>
       <!-- Records coverage in each module's target/jacoco.exec; testing/coverage turns that into a report. -->
       <id>coverage</id>
       <build>
@@ -481,6 +487,8 @@
     <profile>
       <!-- mvn -Plint compile: checks the formatting, the dependencies, and the main sources with Error Prone and NullAway. -->
       <id>lint</id>
+      <!-- The benchmarks are outside the default build; compiling them here keeps them from breaking unnoticed. -->
+      <modules><module>testing/benchmarks</module></modules>
       <properties>
         <!-- Disabled checks:
              AddressSelection          servers bind to one address, the one that they were given

@@ -28,6 +28,7 @@ jobs:
           - databases
           - s3-clients
           - iam-clients
+          - benchmarks
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4

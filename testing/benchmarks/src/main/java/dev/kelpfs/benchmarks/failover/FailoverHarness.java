@@ -1,14 +1,15 @@
 package dev.kelpfs.benchmarks.failover;
 
-import dev.kelpfs.benchmarks.harness.MachineSpeed;
-import dev.kelpfs.benchmarks.harness.MarkdownTable;
-import dev.kelpfs.benchmarks.harness.Medians;
+import dev.kelpfs.benchmarks.runner.MarkdownTable;
+import dev.kelpfs.benchmarks.runner.Medians;
+import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.TestDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 /** Measures cluster startup, leader failover and restart times, and prints them in one table. */
 public final class FailoverHarness {
@@ -39,7 +40,15 @@ public final class FailoverHarness {
     public static void main(String[] args) {
         FailoverOptions options;
         try {
-            options = FailoverOptions.parse(args);
+            if (Stream.of(args).anyMatch(argument -> argument.matches("--?h(elp)?"))) {
+                Options defaults = new Options();
+                FailoverOptions _ = FailoverOptions.of(defaults);
+                System.out.println("usage: bench failover " + defaults.usage());
+                return;
+            }
+            Options given = new Options(args);
+            options = FailoverOptions.of(given);
+            given.rejectUnknown();
         } catch (IllegalArgumentException e) {
             System.err.println(e.getMessage());
             System.exit(2);

@@ -1,6 +1,5 @@
 package dev.kelpfs.benchmarks.failover;
 
-import dev.kelpfs.benchmarks.harness.MachineSpeed;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.HdrHistogram.Histogram;
 
 /** The built-in load generator. Needs no installation, but uses somewhat more CPU than {@link WrkLoad}. */
 public final class BuiltInLoad implements LoadGenerator {
@@ -37,7 +38,7 @@ public final class BuiltInLoad implements LoadGenerator {
             int share = connections * (i + 1) / threads - connections * i / threads;
             parts.add(new LoadThread(workload, targets.of(i, threads), share, duration.toNanos(), ticker));
         }
-        LatencyHistogram latencies = new LatencyHistogram();
+        Histogram latencies = new Histogram(2);
         long failures = 0;
         long start = ticker.nanos();
         try (ExecutorService executor = Executors.newFixedThreadPool(threads)) {
@@ -51,10 +52,10 @@ public final class BuiltInLoad implements LoadGenerator {
             throw new IOException("load run against " + workload.address() + " failed: " + cause.getMessage(), cause);
         }
         return new LoadResult(
-                latencies.count(),
+                latencies.getTotalCount(),
                 failures,
                 ticker.since(start),
-                latencies.percentile(0.5),
-                latencies.percentile(0.99));
+                latencies.getValueAtPercentile(50),
+                latencies.getValueAtPercentile(99));
     }
 }

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import org.HdrHistogram.Histogram;
 
 /** One thread of the built-in load generator: a selector and its share of the connections. */
 final class LoadThread implements Callable<LoadThread.ThreadResult> {
@@ -24,11 +25,11 @@ final class LoadThread implements Callable<LoadThread.ThreadResult> {
     private final Ticker ticker;
     private final byte[] head;
     private final byte[] rest;
-    private final LatencyHistogram latencies = new LatencyHistogram();
+    private final Histogram latencies = new Histogram(2);
     private long failures;
 
     /** The result of one thread. */
-    record ThreadResult(LatencyHistogram latencies, long failures) {}
+    record ThreadResult(Histogram latencies, long failures) {}
 
     LoadThread(Workload workload, Supplier<byte[]> targets, int connections, long durationNanos, Ticker ticker) {
         this.workload = workload;
@@ -75,7 +76,7 @@ final class LoadThread implements Callable<LoadThread.ThreadResult> {
             if (!key.isReadable()) return;
             int status = connection.receive();
             if (status == 0) return;
-            latencies.record(ticker.nanos() - connection.sentNanos());
+            latencies.recordValue(ticker.nanos() - connection.sentNanos());
             if (status < 200 || status >= 400) failures++;
             sendNext(connection);
         } catch (IOException e) {

@@ -7,12 +7,13 @@ import java.nio.ByteBuffer;
  * Finds response boundaries on a connection with minimal CPU use: only the status and Content-Length are parsed.
  * Chunked responses are not supported, because no benchmarked request receives one.
  */
-final class ResponseParser {
+public final class ResponseParser {
     private static final int MAX_HEAD_BYTES = 8 * 1024;
 
     private final byte[] head = new byte[MAX_HEAD_BYTES];
     private int headLength;
     private boolean inBody;
+    private long contentLength;
     private long bodyLeft;
     private int status;
 
@@ -21,7 +22,7 @@ final class ResponseParser {
      *
      * @return the status of the completed response, or 0 if more bytes are needed
      */
-    int accept(ByteBuffer in) throws IOException {
+    public int accept(ByteBuffer in) throws IOException {
         while (true) {
             if (inBody) {
                 int n = (int) Math.min(bodyLeft, in.remaining());
@@ -34,6 +35,11 @@ final class ResponseParser {
             if (!acceptHead(in)) return 0;
             inBody = true;
         }
+    }
+
+    /** Returns the body length of the most recent response. */
+    public long contentLength() {
+        return contentLength;
     }
 
     private boolean acceptHead(ByteBuffer in) throws IOException {
@@ -59,6 +65,7 @@ final class ResponseParser {
             if (startsWith(at, "content-length:")) bodyLeft = number(at + "content-length:".length());
             if (startsWith(at, "transfer-encoding:")) throw new IOException("chunked responses are not supported");
         }
+        contentLength = bodyLeft;
     }
 
     private int nextLine(int at) {

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Supplier;
+import org.HdrHistogram.Histogram;
 
 /**
  * An open-loop client that reads at a fixed rate and records latencies. To avoid coordinated omission, latency is
@@ -79,7 +80,7 @@ public final class SteadyReads {
         byte[] head = workload.head().getBytes(StandardCharsets.US_ASCII);
         byte[] tail = workload.tail().getBytes(StandardCharsets.US_ASCII);
         byte[] response = new byte[BUFFER_BYTES];
-        LatencyHistogram latencies = new LatencyHistogram();
+        Histogram latencies = new Histogram(2);
         long failures = 0;
         long max = 0;
         long clientDelay = 0;
@@ -111,7 +112,7 @@ public final class SteadyReads {
                     status = parser.accept(ByteBuffer.wrap(response, 0, got));
                 }
                 long waited = ticker.nanos() - from;
-                latencies.record(waited);
+                latencies.recordValue(waited);
                 if (status / 100 != 2) failures++;
                 if (waited > SLOW_NANOS && waited > max && printed++ < MAX_PRINTED) {
                     System.out.printf(
@@ -123,7 +124,12 @@ public final class SteadyReads {
             for (Socket socket : sockets) socket.close();
         }
         return new Result(
-                latencies.count(), failures, latencies.percentile(0.5), latencies.percentile(0.99), max, clientDelay);
+                latencies.getTotalCount(),
+                failures,
+                latencies.getValueAtPercentile(50),
+                latencies.getValueAtPercentile(99),
+                max,
+                clientDelay);
     }
 
     private Socket connect() throws IOException {

@@ -35,6 +35,16 @@ public record Workload(
         return new Workload(address, "GET", targets, Order.RANDOM, List.of(), new byte[0]);
     }
 
+    /** Returns one GET request for each target. */
+    public static Workload getInOrder(InetSocketAddress address, Path targets) {
+        return new Workload(address, "GET", targets, Order.SEQUENTIAL, List.of(), new byte[0]);
+    }
+
+    /** Returns one upload of a body with the given media type for each target. */
+    public static Workload write(InetSocketAddress address, String method, Path targets, String type, byte[] body) {
+        return new Workload(address, method, targets, Order.SEQUENTIAL, List.of("Content-Type: " + type), body);
+    }
+
     @Override
     public byte[] body() {
         return body.clone();

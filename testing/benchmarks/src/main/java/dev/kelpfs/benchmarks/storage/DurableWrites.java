@@ -2,6 +2,7 @@ package dev.kelpfs.benchmarks.storage;
 
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.forwarding.ForwardingDisk;
+import dev.kelpfs.disk.forwarding.ForwardingFile;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.storage.volume.AppendResult;
 import dev.kelpfs.storage.volume.Durability;
@@ -48,7 +49,12 @@ final class DurableWrites {
     Rate measure(int writers, int volumes, Duration delay, Duration duration) throws IOException, InterruptedException {
         SyncTimer timer = new SyncTimer(ticker, delay);
         Path directory = Files.createTempDirectory(parent, "writes-");
-        ForwardingDisk disk = new ForwardingDisk(RealDisk.create(), file -> new SlowSyncFile(file, timer));
+        ForwardingDisk disk = new ForwardingDisk(RealDisk.create(), file -> new ForwardingFile(file) {
+            @Override
+            public void sync() throws IOException {
+                timer.sync(super::sync);
+            }
+        });
         try (OpenedStore store = OpenedStore.open(disk, directory, ticker);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Volume> all = new ArrayList<>();

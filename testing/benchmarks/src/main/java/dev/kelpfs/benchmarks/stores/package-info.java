@@ -1,6 +1,6 @@
 /**
  * Compares a filer's throughput on a database with that of the database's raw driver. Start at
- * {@link dev.kelpfs.benchmarks.stores.StoresHarness}.
+ * {@link dev.kelpfs.benchmarks.stores.StoresScenario}.
  */
 @NullMarked
 package dev.kelpfs.benchmarks.stores;

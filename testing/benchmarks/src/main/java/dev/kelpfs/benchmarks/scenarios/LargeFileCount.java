@@ -1,0 +1,165 @@
+package dev.kelpfs.benchmarks.scenarios;
+
+import dev.kelpfs.benchmarks.load.SteadyReads;
+import dev.kelpfs.benchmarks.load.Workload;
+import dev.kelpfs.benchmarks.runner.Endpoint;
+import dev.kelpfs.benchmarks.runner.Options;
+import dev.kelpfs.benchmarks.runner.Run;
+import dev.kelpfs.benchmarks.runner.Scenario;
+import dev.kelpfs.benchmarks.runner.Unit;
+import dev.kelpfs.benchmarks.runner.Workspace;
+import dev.kelpfs.benchmarks.storage.ManyFiles;
+import dev.kelpfs.benchmarks.storage.PageCache;
+import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.Ticker;
+import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.rpc.RpcRuntime;
+import dev.kelpfs.wire.volume.VacuumVolumeCommitRequest;
+import dev.kelpfs.wire.volume.VacuumVolumeCompactRequest;
+import dev.kelpfs.wire.volume.VolumeServerGrpc;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+
+/** Startup, memory, reads and a vacuum on a volume server with very many tiny files, and on one with a million. */
+final class LargeFileCount implements Scenario {
+    private static final int FEW_FILES = 1_000_000;
+    private static final int TARGETS = 200_000;
+    private static final int COMPARED_FILES = 2_000;
+    private static final int WARM_UP_PASSES = 4;
+    private static final int STEADY_PER_SECOND = 500;
+    private static final Duration STARTUP_TIMEOUT = Duration.ofHours(1);
+    private static final Pattern SAFEPOINT = Pattern.compile("Safepoint .* Total: +(\\d+) ns");
+
+    private final Loads loads;
+    private final int count;
+
+    LargeFileCount(Options options) {
+        loads = new Loads(options);
+        count = options.number("files", 10_000_000, 1_000, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public void prepare(Run run) {
+        run.eachRound(() -> {
+            double few = measure(run, Math.min(FEW_FILES, count));
+            if (count > FEW_FILES)
+                run.record("memory per additional file", Unit.BYTES, (measure(run, count) - few) / (count - FEW_FILES));
+        });
+    }
+
+    /** Returns the server's resident bytes after startup. */
+    private double measure(Run run, int fileCount) throws Exception {
+        String label = String.format(Locale.ROOT, "%,d files: ", fileCount);
+        try (Workspace workspace = run.workspace().nested()) {
+            ManyFiles files = new ManyFiles(Files.createDirectory(workspace.resolve("data")), fileCount);
+            run.record(label + "appends on one thread", Unit.PER_SECOND, files.fill(Ticker.system()));
+            // Keep the master from vacuuming; the benchmark triggers the vacuum itself.
+            Endpoint master = Servers.master(workspace, "", "-garbageThreshold=0.9");
+            PageCache.drop(files.directory(), "");
+            Endpoint volume = Servers.volume(workspace, master, "data", "-Xlog:safepoint:file=safepoints-%p.log");
+            startup(run, label + "startup, cold page cache", workspace, volume, files);
+            long resident = volume.residentBytes();
+            run.megabytes(label + "resident memory", resident);
+
+            List<String> live = liveFiles(files, TARGETS)
+                    .mapToObj(number -> "/" + files.id(number))
+                    .toList();
+            Path targets = new TargetFiles(workspace).write("live", live);
+            Workload reads = Workload.get(volume.address(), targets);
+            for (int i = 0; i < WARM_UP_PASSES; i++) loads.send(run, reads);
+            PageCache.drop(files.directory(), ".dat");
+            loads.measure(run, label + "reads from disk", Workload.getInOrder(volume.address(), targets), volume);
+            loads.send(run, reads);
+            loads.measure(run, label + "reads from the page cache", reads, volume);
+            steady(
+                    run,
+                    label + "slowest steady read",
+                    reads,
+                    () -> Thread.sleep(loads.duration().multipliedBy(5)));
+            steady(
+                    run,
+                    label + "slowest read during the vacuum",
+                    reads,
+                    () -> run.time(label + "vacuum", () -> vacuum(volume)));
+
+            volume.process().kill();
+            Endpoint killed = new Endpoint(workspace.start(volume.process().plan()), volume.address());
+            startup(run, label + "startup after kill -9", workspace, killed, files);
+            killed.process().stop(STARTUP_TIMEOUT);
+            Endpoint stopped = new Endpoint(workspace.start(volume.process().plan()), volume.address());
+            startup(run, label + "startup after a clean shutdown", workspace, stopped, files);
+            run.record(label + "longest JVM pause", Unit.MILLISECONDS, longestPauseNanos(workspace) / 1e6);
+            return resident;
+        }
+    }
+
+    /** Measures the time until a file in each volume is readable, then verifies a sample of the files. */
+    private static void startup(Run run, String name, Workspace workspace, Endpoint volume, ManyFiles files)
+            throws Exception {
+        run.time(name, () -> {
+            for (int i = 0; i < ManyFiles.VOLUMES; i++) {
+                String target = "/" + files.id(files.perVolume() * i + 1);
+                volume.poll(STARTUP_TIMEOUT, () -> workspace.http().get(volume.address(), target));
+            }
+        });
+        run.record(name + ", CPU time", Unit.SECONDS, volume.cpuSeconds());
+        for (long number : liveFiles(files, COMPARED_FILES).toArray()) {
+            if (!Arrays.equals(workspace.http().get(volume.address(), "/" + files.id(number)), files.content(number)))
+                throw new IOException("content mismatch in file " + number);
+        }
+    }
+
+    private static LongStream liveFiles(ManyFiles files, int max) {
+        return new SplittableRandom(max)
+                .longs(0, files.files())
+                .filter(number -> !files.isDeleted(number))
+                .distinct()
+                .limit(Math.min(max, files.files() / 4));
+    }
+
+    private static void steady(Run run, String name, Workload reads, Run.Step work) throws Exception {
+        SteadyReads client = SteadyReads.start(reads, STEADY_PER_SECOND, Ticker.system());
+        work.run();
+        SteadyReads.Result result = client.stop();
+        run.record(name, Unit.MILLISECONDS, result.maxNanos() / 1e6).addFailures(result.failures());
+        run.record(name + ", the client's own delay", Unit.MILLISECONDS, result.clientDelayNanos() / 1e6);
+    }
+
+    /** Vacuums the first volume, a third of whose files are deleted. */
+    private static void vacuum(Endpoint volume) {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                RpcRuntime runtime = RpcRuntime.start(1, threads);
+                RpcChannels channels = new RpcChannels(runtime)) {
+            var stub = VolumeServerGrpc.newBlockingStub(channels.to(ServerAddress.parse(volume.hostPort())));
+            stub.vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder()
+                            .setVolumeId(1)
+                            .build())
+                    .forEachRemaining(_ -> {});
+            stub.vacuumVolumeCommit(
+                    VacuumVolumeCommitRequest.newBuilder().setVolumeId(1).build());
+        }
+    }
+
+    private static long longestPauseNanos(Workspace workspace) throws IOException {
+        long longest = 0;
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(workspace.directory(), "safepoints-*")) {
+            for (Path log : logs) {
+                for (Matcher pause = SAFEPOINT.matcher(Files.readString(log)); pause.find(); )
+                    longest = Math.max(longest, Long.parseLong(pause.group(1)));
+            }
+        }
+        return longest;
+    }
+}
