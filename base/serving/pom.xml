@@ -13,6 +13,7 @@
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-flags</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-disk</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-http</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-rpc</artifactId></dependency>

@@ -18,6 +18,7 @@
 
   <dependencies>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-flags</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-disk</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-wire</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-http</artifactId></dependency>

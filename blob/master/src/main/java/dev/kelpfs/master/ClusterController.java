@@ -171,8 +171,8 @@ final class ClusterController implements AutoCloseable {
         this.inherited = founded && log.read(MasterState::highestVolumeId) > 0;
         this.lastJoinNanos = ticker.nanos();
         this.keyRandom = keyRandom;
-        this.leadership =
-                new LeadershipStatus(log, address, ticker, config.peers().electionTimeoutWarning());
+        this.leadership = new LeadershipStatus(
+                log, address, ticker, config.get(MasterConfig.PEERS).electionTimeoutWarning());
         this.topology = standby.take(new Announcer());
         ClusterMembers members = new ClusterMembers(clock, random);
         this.filerStores = new FilerStoreTracker(log, members::filers, clock);
@@ -186,7 +186,7 @@ final class ClusterController implements AutoCloseable {
                 metrics::clientTooSlow);
         this.keys = new FileKeys(
                 log,
-                config.sequencer().numbering(config.server().ip() + ':' + address.httpPort(), clock),
+                config.get(MasterConfig.SEQUENCER).numbering(config.server().ip() + ':' + address.httpPort(), clock),
                 topology.maxCountedKey(),
                 topology.changeSignal()::advance);
         this.volumeIds = new VolumeIds(log);
@@ -212,13 +212,20 @@ final class ClusterController implements AutoCloseable {
                 metrics::volumeCreated,
                 metrics::volumeCreationFailed);
         this.grower = new VolumeGrower(
-                config.growth(), topology, volumeIds, factory, this::growthFacts, ticker, random, threads);
+                config.get(MasterConfig.GROWTH),
+                topology,
+                volumeIds,
+                factory,
+                this::growthFacts,
+                ticker,
+                random,
+                threads);
         this.proactiveGrowth = new ProactiveGrowth(
-                config.growth(),
+                config.get(MasterConfig.GROWTH),
                 topology,
                 grower,
                 leadership::isLeader,
-                config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0,
+                config.get(MasterConfig.PREALLOCATES_VOLUMES) ? config.volumeSizeLimitBytes() : 0,
                 random,
                 ticker,
                 threads,
@@ -245,24 +252,24 @@ final class ClusterController implements AutoCloseable {
                 servers,
                 threads,
                 leadership::isLeader,
-                config.maintenance().parallelVacuumsPerServer(),
+                config.get(MasterConfig.PARALLEL_VACUUMS),
                 config.volumeSizeLimitBytes(),
-                config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0);
+                config.get(MasterConfig.PREALLOCATES_VOLUMES) ? config.volumeSizeLimitBytes() : 0);
         this.autoVacuum = new AutoVacuum(
                 vacuumer,
                 autoVacuumSwitch,
                 leadership::isLeader,
-                config.maintenance().garbageThreshold(),
+                config.get(MasterConfig.GARBAGE_THRESHOLD),
                 ticker,
                 AutoVacuum.defaultInterval(random));
         this.shardRatios = new ReportedRatios(channels);
-        this.repairControl = new RepairControl(log, config.maintenance().repair(), ticker, clock);
+        this.repairControl = new RepairControl(log, config.get(MasterConfig.REPAIR), ticker, clock);
         this.collisions = new CollisionReports(
                 () -> ClusterView.of(topology.describeRepairable(), Set.of()),
                 new VolumeIdCollisions(channels, random),
                 threads);
         this.autoRepair = new AutoRepair(
-                config.maintenance().repair(),
+                config.get(MasterConfig.REPAIR),
                 new AutoRepair.Cluster(
                         topology::hasAllReplicas,
                         () -> replicaView(topology.describeRepairable()),
@@ -276,10 +283,10 @@ final class ClusterController implements AutoCloseable {
                 channels,
                 random,
                 ticker);
-        boolean encodes = !config.maintenance().encoding().collections().isEmpty();
+        boolean encodes = !config.get(MasterConfig.ENCODING).collections().isEmpty();
         this.shardRepair = new ShardRepair(
-                config.maintenance().repair(),
-                config.maintenance().encoding(),
+                config.get(MasterConfig.REPAIR),
+                config.get(MasterConfig.ENCODING),
                 new ShardRepair.Cluster(
                         topology::hasAllShards,
                         () -> ecVolumes(encodes),
@@ -299,9 +306,10 @@ final class ClusterController implements AutoCloseable {
                 volumeIds,
                 metrics,
                 config.volumeSizeLimitBytes(),
-                config.preallocateVolumes());
+                config.get(MasterConfig.PREALLOCATES_VOLUMES));
         this.defaults = new AssignParameters.Defaults(
-                config.defaultReplication(), config.preallocateVolumes() ? config.volumeSizeLimitBytes() : 0);
+                config.get(MasterConfig.DEFAULT_REPLICATION),
+                config.get(MasterConfig.PREALLOCATES_VOLUMES) ? config.volumeSizeLimitBytes() : 0);
     }
 
     private ClusterView replicaView(TopologyInfo described) {

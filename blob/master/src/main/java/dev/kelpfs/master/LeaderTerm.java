@@ -105,7 +105,7 @@ final class LeaderTerm implements AutoCloseable {
                         controller::absentCollections,
                         controller::absentEcCollections,
                         shared.config.volumeSizeLimitBytes(),
-                        shared.config.defaultReplication()),
+                        shared.config.get(MasterConfig.DEFAULT_REPLICATION)),
                 new AdminOperations(
                         controller.topology,
                         controller.collections,
@@ -136,10 +136,10 @@ final class LeaderTerm implements AutoCloseable {
                 controller.keyRandom::below,
                 shared.waitsFor,
                 controller.repairControl::status,
-                shared.config.volumeSizeLimitMib(),
-                shared.config.maintenance().garbageThreshold(),
+                shared.config.get(MasterConfig.VOLUME_SIZE_LIMIT_MIB),
+                shared.config.get(MasterConfig.GARBAGE_THRESHOLD),
                 shared.threads,
-                shared.config.servesHttp(),
+                shared.config.get(MasterConfig.SERVES_HTTP),
                 shared.outgoing.scheme()));
         controller.start();
         return new LeaderTerm(controller, service.bindService(), routes);
@@ -148,13 +148,14 @@ final class LeaderTerm implements AutoCloseable {
     /** Returns the configuration served to servers and clients, without the leader's address. */
     static GetMasterConfigurationResponse configuration(MasterConfig config) {
         return GetMasterConfigurationResponse.newBuilder()
-                .setMetricsAddress(config.pushGateway().address())
-                .setMetricsIntervalSeconds(config.pushGateway().intervalSeconds())
-                .setDefaultReplication(config.defaultReplication().toString())
-                .setVolumeSizeLimitMB(config.volumeSizeLimitMib())
-                .setVolumePreallocate(config.preallocateVolumes())
-                .setMaintenanceScripts(config.maintenance().scripts())
-                .setMaintenanceSleepMinutes(config.maintenance().sleepMinutes())
+                .setMetricsAddress(config.get(MasterConfig.PUSH_GATEWAY))
+                .setMetricsIntervalSeconds(config.get(MasterConfig.PUSH_SECONDS))
+                .setDefaultReplication(
+                        config.get(MasterConfig.DEFAULT_REPLICATION).toString())
+                .setVolumeSizeLimitMB(config.get(MasterConfig.VOLUME_SIZE_LIMIT_MIB))
+                .setVolumePreallocate(config.get(MasterConfig.PREALLOCATES_VOLUMES))
+                .setMaintenanceScripts(config.get(MasterConfig.SCRIPTS))
+                .setMaintenanceSleepMinutes(config.get(MasterConfig.SCRIPT_MINUTES))
                 .build();
     }
 

@@ -77,7 +77,10 @@ final class MasterEndpoints {
         this.masters = masters;
         this.address = address;
         this.leadership = new LeadershipStatus(
-                log, address, shared.ticker(), shared.config().peers().electionTimeoutWarning());
+                log,
+                address,
+                shared.ticker(),
+                shared.config().get(MasterConfig.PEERS).electionTimeoutWarning());
         this.leaderTracker = new LeaderTracker(log, this::address, shared.ticker());
         LeaderWaitQueue waitQueue =
                 new LeaderWaitQueue(leaderTracker, new MasterQuorumStatus(masters), shared.ticker());
@@ -108,7 +111,7 @@ final class MasterEndpoints {
                 masters::waitReason,
                 shared.access(),
                 shared.keyRandom()::below,
-                shared.config().servesHttp(),
+                shared.config().get(MasterConfig.SERVES_HTTP),
                 shared.outgoing().scheme()));
         MembershipService membership = new MembershipService(leadership, masters::members, masters.changes());
         this.router = new LeaderRouter(
@@ -125,8 +128,8 @@ final class MasterEndpoints {
     private static TopologySettings topologySettings(MasterConfig config) {
         return new TopologySettings(
                 config.volumeSizeLimitBytes(),
-                config.growth().threshold(),
-                config.growth().replicationIsMinimum());
+                config.get(MasterConfig.GROWTH).threshold(),
+                config.get(MasterConfig.GROWTH).replicationIsMinimum());
     }
 
     private record MasterQuorumStatus(MasterQuorum masters) implements LeaderWaitQueue.QuorumStatus {

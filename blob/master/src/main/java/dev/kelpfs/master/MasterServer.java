@@ -51,14 +51,14 @@ public final class MasterServer {
             throws IOException {
         ServerAddress address = server.address();
         Path directory = MasterRecovery.stateDirectory(
-                config.directory(), config.server().listeners().httpPort());
-        List<ServerAddress> peers = peers(address, config.peers());
+                config.get(MasterConfig.DIRECTORY), config.server().listeners().httpPort());
+        List<ServerAddress> peers = peers(address, config.get(MasterConfig.PEERS));
         QuorumSetting setting = new QuorumSetting(
                 directory,
                 address,
                 peers,
-                config.peers().bootstrap(),
-                config.peers().election(),
+                config.get(MasterConfig.PEERS).bootstrap(),
+                config.get(MasterConfig.PEERS).election(),
                 environment.disk(),
                 environment.ticker(),
                 environment.random(),

@@ -66,7 +66,7 @@ final class MasterHarness implements AutoCloseable {
     private Server startMaster() throws IOException {
         MasterConfig config = MasterConfig.defaults("127.0.0.1", Path.of("/mdir"))
                 .withListeners(Listeners.ephemeral("127.0.0.1"))
-                .withVolumes(1024, false);
+                .with(MasterConfig.VOLUME_SIZE_LIMIT_MIB, 1024);
         return MasterServer.start(
                 settings.apply(config),
                 new ServerEnvironment(

@@ -65,8 +65,8 @@ public final class MasterParts {
     public MasterParts(World world) {
         this.world = world;
         MasterConfig config = MasterConfig.defaults(world.address.host(), Path.of("/master"))
-                .withVolumes(VOLUME_SIZE_LIMIT_MIB, false)
-                .withGrowth(GROWTH);
+                .with(MasterConfig.VOLUME_SIZE_LIMIT_MIB, VOLUME_SIZE_LIMIT_MIB)
+                .with(MasterConfig.GROWTH, GROWTH);
         RandomGenerator random = new SynchronizedRandom(world.random);
         this.router = new MasterEndpoints(
                 new LeaderTerm.Shared(

@@ -105,9 +105,11 @@ final class ThreeMasters implements AutoCloseable {
                 new Listeners(HOST, ports.get(index).http(), ports.get(index).grpc(), HOST, OptionalInt.empty());
         MasterConfig config = MasterConfig.defaults(HOST, directoryOf(index, generation))
                 .withListeners(listeners)
-                .withVolumes(1024, false)
-                .withPeers(new PeerSettings(
-                        Arrays.stream(peers).mapToObj(this::address).toList(), election, bootstrap[index]));
+                .with(MasterConfig.VOLUME_SIZE_LIMIT_MIB, 1024)
+                .with(
+                        MasterConfig.PEERS,
+                        new PeerSettings(
+                                Arrays.stream(peers).mapToObj(this::address).toList(), election, bootstrap[index]));
         InstantSource clock = () -> InstantSource.system().instant().plusSeconds(clockSkewSeconds.get(index));
         masters.set(
                 index,

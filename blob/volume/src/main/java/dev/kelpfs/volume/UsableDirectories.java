@@ -20,7 +20,7 @@ final class UsableDirectories {
     static VolumeServerConfig of(VolumeServerConfig config, Disk disk) {
         List<DataDirectorySettings> usable = new ArrayList<>();
         List<String> problems = new ArrayList<>();
-        for (DataDirectorySettings directory : config.directories()) {
+        for (DataDirectorySettings directory : config.get(VolumeServerConfig.DIRECTORIES)) {
             DirectoryCheck.problem(disk, directory.path()).ifPresentOrElse(problems::add, () -> usable.add(directory));
         }
         boolean hasStartedBefore =
@@ -32,6 +32,6 @@ final class UsableDirectories {
                             + " server is restarted",
                     problem);
         }
-        return config.withDirectories(usable);
+        return config.with(VolumeServerConfig.DIRECTORIES, List.copyOf(usable));
     }
 }

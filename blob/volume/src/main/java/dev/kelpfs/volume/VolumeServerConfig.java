@@ -1,8 +1,18 @@
 package dev.kelpfs.volume;
 
+import static dev.kelpfs.flags.Setting.mebibytes;
+import static dev.kelpfs.flags.Setting.parsedBy;
+
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.config.KnownKey;
+import dev.kelpfs.core.tls.TlsSettings;
+import dev.kelpfs.flags.Flag;
+import dev.kelpfs.flags.Setting;
+import dev.kelpfs.flags.SettingSource;
+import dev.kelpfs.flags.SettingTable;
+import dev.kelpfs.flags.Settings;
 import dev.kelpfs.serving.Listeners;
-import dev.kelpfs.serving.SecuritySettings;
+import dev.kelpfs.serving.ServerConfig;
 import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.volume.location.ReadMode;
 import java.nio.file.Path;
@@ -10,302 +20,176 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Stream;
 
-/**
- * Volume server settings. Immutable; the constructor rejects invalid settings. Source: docs/protocol/command-line.md,
- * weed volume.
- *
- * @param publicPort a second, plaintext HTTP port that serves only reads; 0 for an ephemeral port, empty for none
- * @param masters the masters to register with, in the order they are tried; empty for a standalone server
- * @param directories the data directories, at least one; their order determines the disk ids
- * @param indexDirectory a separate directory for the index files of all data directories
- * @param readMode how to handle reads of volumes on other servers
- * @param statusPage whether to show the status page even though writes require a token
- * @param preStop the time between deregistering from the master and stopping, so that clients can notice; skipped if no
- *     master was connected
- * @param rotatesUploads whether JPEG uploads are rotated according to their EXIF orientation
- * @param syncsAlways whether every write and deletion is synced before it is acknowledged
- * @param warmsUp whether the server sends itself requests at startup to warm up the JIT compiler
- */
-public record VolumeServerConfig(
-        ServerSettings server,
-        OptionalInt publicPort,
-        ServerIdentity identity,
-        List<ServerAddress> masters,
-        List<DataDirectorySettings> directories,
-        Optional<Path> indexDirectory,
-        ReadMode readMode,
-        Limits limits,
-        boolean statusPage,
-        Duration preStop,
-        boolean rotatesUploads,
-        boolean syncsAlways,
-        boolean warmsUp) {
+/** A volume server's settings. Immutable. Source: docs/protocol/command-line.md, weed volume; docs/protocol/configuration.md, Keys. */
+public final class VolumeServerConfig extends ServerConfig<VolumeServerConfig> {
+    private static final SettingTable TABLE = new SettingTable();
     private static final int DEFAULT_PORT = 8080;
+    private static final int MAX_SECONDS = 1 << 24;
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
-    public VolumeServerConfig {
-        masters = List.copyOf(masters);
-        directories = List.copyOf(directories);
+    /** A record's body length, which includes the metadata, is stored as a signed 32-bit integer. */
+    private static final int MAX_FILE_MEBIBYTES = 2046;
+
+    private static final Set<String> VOLUME = Set.of("volume");
+
+    /** The keys of {@code volume.toml}, and the {@code security.toml} keys that a volume server reads. */
+    public static final List<KnownKey> KEYS = Stream.of(
+                    TlsSettings.keysOf("volume"),
+                    KnownKey.read("access", "ui"),
+                    KnownKey.ignored(
+                            VOLUME,
+                            "storage.backend.s3.*",
+                            "enabled",
+                            "aws_access_key_id",
+                            "aws_secret_access_key",
+                            "region",
+                            "bucket",
+                            "endpoint",
+                            "storage_class"),
+                    KnownKey.ignored(
+                            VOLUME,
+                            "volume.disk.io",
+                            "probe",
+                            "timeout",
+                            "interval",
+                            "window",
+                            "min.samples",
+                            "max.stat.failures",
+                            "recovery.coef",
+                            "slow.percent",
+                            "error.percent",
+                            "slow.latency.hdd",
+                            "slow.latency.ssd",
+                            "slow.latency.nvme"))
+            .flatMap(List::stream)
+            .toList();
+
+    /** The data directories, at least one; their order determines the disk ids. */
+    public static final Setting<List<DataDirectorySettings>> DIRECTORIES = TABLE.required();
+
+    /** A separate directory for the index files of all data directories. */
+    public static final Setting<Optional<Path>> INDEX_DIRECTORY = TABLE.value(Optional.empty());
+
+    /** The masters to register with, in the order they are tried; empty for a standalone server. */
+    public static final Setting<List<ServerAddress>> MASTERS =
+            TABLE.value(List.of(ServerAddress.of("localhost", 9333)));
+
+    public static final Setting<ServerIdentity> IDENTITY = TABLE.value(ServerIdentity.NONE);
+
+    /** A second, plaintext HTTP port that serves only reads; 0 for an ephemeral port, empty for none. */
+    public static final Setting<OptionalInt> PUBLIC_PORT = TABLE.value(OptionalInt.empty());
+
+    public static final Setting<Duration> IDLE_TIMEOUT = TABLE.value(Duration.ofSeconds(30));
+
+    /** Memory for the bodies of all in-flight uploads; when it is exhausted, uploads wait and then get 503. */
+    public static final Setting<Long> BODY_MEMORY_BYTES = TABLE.value(256L << 20);
+
+    /** Heap for all images being transformed or sent; reads wait for it for {@link #DOWNLOAD_WAIT} and then get 503. */
+    public static final Setting<Long> IMAGE_MEMORY_BYTES = TABLE.value(HEAP_BYTES / 4);
+
+    /** Heap for the manifests of all chunked files being sent; when it is exhausted, reads get 503. */
+    public static final Setting<Long> MANIFEST_MEMORY_BYTES = TABLE.value(HEAP_BYTES / 8);
+
+    public static final Setting<ReadMode> READ_MODE = TABLE.flag(
+            Flag.text("readMode", "proxy", "how to handle reads of non-local volumes: local, proxy or redirect"),
+            parsedBy(ReadMode::parse));
+
+    public static final Setting<Long> FILE_LIMIT_BYTES = TABLE.flag(
+            Flag.integer("fileSizeLimitMB", 256, "maximum upload size; larger uploads are rejected"),
+            (source, flag) -> (long) source.integer(flag, 1, MAX_FILE_MEBIBYTES) << 20);
+
+    public static final Setting<Long> CONCURRENT_UPLOAD_BYTES = TABLE.flag(
+            Flag.integer(
+                    "concurrentUploadLimitMB",
+                    0,
+                    "limit on in-flight upload bytes; further uploads wait; 0 means unlimited"),
+            mebibytes(0));
+
+    public static final Setting<Long> CONCURRENT_DOWNLOAD_BYTES = TABLE.flag(
+            Flag.integer(
+                    "concurrentDownloadLimitMB",
+                    0,
+                    "limit on in-flight download bytes; further downloads wait; 0 means unlimited"),
+            mebibytes(0));
+
+    public static final Setting<Duration> UPLOAD_WAIT = TABLE.flag(
+            Flag.duration("inflightUploadDataTimeout", "1m", "maximum time an upload waits when the limit is reached"),
+            SettingSource::positiveDuration);
+
+    public static final Setting<Duration> DOWNLOAD_WAIT = TABLE.flag(
+            Flag.duration(
+                    "inflightDownloadDataTimeout", "1m", "maximum time a download waits when the limit is reached"),
+            SettingSource::positiveDuration);
+
+    public static final Setting<Long> VACUUM_BYTES_PER_SECOND = TABLE.flag(
+            Flag.integer("compactionMBps", 0, "read rate limit for vacuum; 0 means unlimited"), mebibytes(0));
+
+    public static final Setting<Long> SCRUB_BYTES_PER_SECOND = TABLE.flag(
+            Flag.integer("maintenanceMBps", 0, "read rate limit for volume.scrub; 0 means unlimited"), mebibytes(0));
+
+    public static final Setting<Long> BACKGROUND_SCRUB_BYTES_PER_SECOND = TABLE.flag(
+            Flag.integer("scrubMBps", 5, "read rate of the weekly scrub that repairs corrupt files; 0 disables it"),
+            mebibytes(0));
+
+    public static final Setting<Boolean> SYNCS_ALWAYS = TABLE.flag(
+            Flag.toggle(
+                    "fsync",
+                    false,
+                    "fsync every write and delete before acknowledging it, even if the client did not request it"),
+            SettingSource::isOn);
+
+    public static final Setting<Boolean> WARMS_UP = TABLE.flag(
+            Flag.toggle(
+                    "warmUp",
+                    true,
+                    "warm up with small internal requests after startup, so that the first client requests are fast"),
+            SettingSource::isOn);
+
+    /** Skipped if no master was connected. */
+    public static final Setting<Duration> PRE_STOP = TABLE.flag(
+            Flag.integer(
+                    "preStopSeconds",
+                    8,
+                    "seconds to keep serving after deregistering from the master; also bounds the shutdown wait"),
+            (source, flag) -> Duration.ofSeconds(source.integer(flag, 0, MAX_SECONDS)));
+
+    public static final Setting<Boolean> ROTATES_UPLOADS = TABLE.flag(
+            Flag.toggle("images.fix.orientation", false, "rotate uploaded JPEGs according to their EXIF orientation"),
+            SettingSource::isOn);
+
+    /** Whether to show the status page even though writes require a token. */
+    public static final Setting<Boolean> STATUS_PAGE =
+            TABLE.of(source -> source.configuration().flag("access.ui", false));
+
+    private VolumeServerConfig(ServerSettings server, Settings settings) {
+        super(server, settings, VolumeServerConfig::new);
+    }
+
+    /** Returns the defaults of {@code weed volume}, but without warm-up. */
+    public static VolumeServerConfig defaults(String ip, List<DataDirectorySettings> directories) {
         if (directories.isEmpty()) {
             throw new IllegalArgumentException(
                     "a volume server needs at least one data directory; specify one with -dir");
         }
-        if (preStop.isNegative()) throw new IllegalArgumentException("preStop must not be negative, got " + preStop);
+        return new VolumeServerConfig(new ServerSettings(ip, Listeners.on(ip, DEFAULT_PORT)), TABLE.defaults())
+                .with(DIRECTORIES, List.copyOf(directories))
+                .with(WARMS_UP, false);
     }
 
-    /**
-     * Returns the {@code weed volume} defaults without warm-up: ports 8080 and 18080, a 256 MiB file size limit, no
-     * other limits and no keys.
-     */
-    public static VolumeServerConfig defaults(String ip, List<DataDirectorySettings> directories) {
-        return new VolumeServerConfig(
-                new ServerSettings(ip, Listeners.on(ip, DEFAULT_PORT)),
-                OptionalInt.empty(),
-                ServerIdentity.NONE,
-                List.of(ServerAddress.of("localhost", 9333)),
-                directories,
-                Optional.empty(),
-                ReadMode.PROXY,
-                Limits.DEFAULT,
-                false,
-                Duration.ofSeconds(8),
-                false,
-                false,
-                false);
-    }
-
-    public VolumeServerConfig withListeners(Listeners value) {
-        return withServer(server.withListeners(value));
-    }
-
-    public VolumeServerConfig withSecurity(SecuritySettings value) {
-        return withServer(server.withSecurity(value));
-    }
-
-    public VolumeServerConfig withServer(ServerSettings value) {
-        return new VolumeServerConfig(
-                value,
-                publicPort,
-                identity,
-                masters,
-                directories,
-                indexDirectory,
-                readMode,
-                limits,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withPublicPort(OptionalInt value) {
-        return new VolumeServerConfig(
-                server,
-                value,
-                identity,
-                masters,
-                directories,
-                indexDirectory,
-                readMode,
-                limits,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withIdentity(ServerIdentity value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                value,
-                masters,
-                directories,
-                indexDirectory,
-                readMode,
-                limits,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
+    /** Returns the flags that the settings are read from. */
+    public static List<Flag> flags() {
+        return TABLE.flags();
     }
 
     /** Returns a copy with the same volume limit for every data directory. */
     public VolumeServerConfig withMaxVolumes(int value) {
-        return withDirectories(
-                directories.stream().map(each -> each.withMaxVolumes(value)).toList());
-    }
-
-    VolumeServerConfig withDirectories(List<DataDirectorySettings> changed) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                masters,
-                changed,
-                indexDirectory,
-                readMode,
-                limits,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withMasters(List<ServerAddress> value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                value,
-                directories,
-                indexDirectory,
-                readMode,
-                limits,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withIndexDirectory(Optional<Path> value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                masters,
-                directories,
-                value,
-                readMode,
-                limits,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withReadMode(ReadMode value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                masters,
-                directories,
-                indexDirectory,
-                value,
-                limits,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withLimits(Limits value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                masters,
-                directories,
-                indexDirectory,
-                readMode,
-                value,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withStatusPage(boolean value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                masters,
-                directories,
-                indexDirectory,
-                readMode,
-                limits,
-                value,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withPreStop(Duration value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                masters,
-                directories,
-                indexDirectory,
-                readMode,
-                limits,
-                statusPage,
-                value,
-                rotatesUploads,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withRotatesUploads(boolean value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                masters,
-                directories,
-                indexDirectory,
-                readMode,
-                limits,
-                statusPage,
-                preStop,
-                value,
-                syncsAlways,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withSyncsAlways(boolean value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                masters,
-                directories,
-                indexDirectory,
-                readMode,
-                limits,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                value,
-                warmsUp);
-    }
-
-    public VolumeServerConfig withWarmsUp(boolean value) {
-        return new VolumeServerConfig(
-                server,
-                publicPort,
-                identity,
-                masters,
-                directories,
-                indexDirectory,
-                readMode,
-                limits,
-                statusPage,
-                preStop,
-                rotatesUploads,
-                syncsAlways,
-                value);
+        return with(
+                DIRECTORIES,
+                get(DIRECTORIES).stream()
+                        .map(each -> each.withMaxVolumes(value))
+                        .toList());
     }
 }

@@ -120,7 +120,7 @@ final class VolumeServerParts {
                 store,
                 ecVolumes,
                 environment.disk(),
-                this.config.directories().getFirst().path());
+                this.config.get(VolumeServerConfig.DIRECTORIES).getFirst().path());
         metrics.gauge(
                 "unrepaired_records",
                 "corrupt records that could not be repaired",
@@ -138,22 +138,25 @@ final class VolumeServerParts {
                 store,
                 master::volumesChanged,
                 new MissingVolumes(master::master, master::self, server.channels()),
-                new FullDiskVacuum(store, config.limits().vacuumBytesPerSecond(), environment.ticker()),
+                new FullDiskVacuum(store, config.get(VolumeServerConfig.VACUUM_BYTES_PER_SECOND), environment.ticker()),
                 environment.ticker()));
         server.addComponent(new BackgroundScrub(
                         store,
                         healing,
                         scrubs,
-                        config.limits().backgroundScrubBytesPerSecond(),
+                        config.get(VolumeServerConfig.BACKGROUND_SCRUB_BYTES_PER_SECOND),
                         environment.ticker(),
                         environment.random())
                 .start());
-        server.addComponent(
-                new DataHashCompletion(store, config.limits().backgroundScrubBytesPerSecond(), environment.ticker())
-                        .start());
+        server.addComponent(new DataHashCompletion(
+                        store, config.get(VolumeServerConfig.BACKGROUND_SCRUB_BYTES_PER_SECOND), environment.ticker())
+                .start());
         MaintenanceState state = MaintenanceState.open(
                 environment.disk(),
-                config.indexDirectory().orElse(config.directories().getFirst().path()));
+                config.get(VolumeServerConfig.INDEX_DIRECTORY)
+                        .orElse(config.get(VolumeServerConfig.DIRECTORIES)
+                                .getFirst()
+                                .path()));
         StagedVolumes staged = server.addComponent(new StagedVolumes(store, environment.ticker()));
         EcRpcs shards = new EcRpcs(
                 store,
@@ -162,18 +165,18 @@ final class VolumeServerParts {
                 master::volumesChanged,
                 fetcher,
                 corruptRecords::verify,
-                config.limits().scrubBytesPerSecond());
+                config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND));
         server.grpc(administration(state, staged, shards));
         server.grpc(withInterceptors(new EncodingService(store.shards(), shards), state));
         server.grpc(new ReplicaService(
                 store,
                 corruptRecords::report,
                 environment.ticker(),
-                config.limits().scrubBytesPerSecond()));
+                config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND)));
         FileServices services = fileServices();
-        FileRoutes files = new FileRoutes(services, master::self, config.readMode());
+        FileRoutes files = new FileRoutes(services, master::self, config.get(VolumeServerConfig.READ_MODE));
         server.offer(InProcessFiles.class, files.inProcess());
-        config.publicPort()
+        config.get(VolumeServerConfig.PUBLIC_PORT)
                 .ifPresent(port -> server.http(
                         VolumeServer.PUBLIC_PORT,
                         port,
@@ -182,13 +185,13 @@ final class VolumeServerParts {
         server.http(adminRoutes(files), options -> http(options, metrics, StatusRoutes.paths()));
         ServerAddress address = server.listen();
         startHeartbeat(address);
-        Deregistration deregistration = server.addComponent(
-                new Deregistration(master, config.preStop(), metrics::finished, environment.ticker()));
+        Deregistration deregistration = server.addComponent(new Deregistration(
+                master, config.get(VolumeServerConfig.PRE_STOP), metrics::finished, environment.ticker()));
         server.onLeave(deregistration::leave);
-        server.preStopDelay(config.preStop());
+        server.preStopDelay(config.get(VolumeServerConfig.PRE_STOP));
         server.onReload(this::loadNew);
-        if (config.warmsUp()) {
-            Path first = config.directories().getFirst().path();
+        if (config.get(VolumeServerConfig.WARMS_UP)) {
+            Path first = config.get(VolumeServerConfig.DIRECTORIES).getFirst().path();
             server.addComponent(new WarmUp(
                             storeEnvironment(),
                             metrics::finished,
@@ -197,8 +200,10 @@ final class VolumeServerParts {
         }
         LOG.info(
                 "Data directories: {}; masters: {}",
-                config.directories().stream().map(DataDirectorySettings::path).toList(),
-                config.masters());
+                config.get(VolumeServerConfig.DIRECTORIES).stream()
+                        .map(DataDirectorySettings::path)
+                        .toList(),
+                config.get(VolumeServerConfig.MASTERS));
     }
 
     /** Mounts newly added volumes and reports them to the master. */
@@ -217,7 +222,7 @@ final class VolumeServerParts {
     }
 
     private StoreOptions storeOptions() {
-        List<DataDirectoryOptions> directories = config.directories().stream()
+        List<DataDirectoryOptions> directories = config.get(VolumeServerConfig.DIRECTORIES).stream()
                 .map(directory -> new DataDirectoryOptions(
                         directory.path(),
                         directory.diskType(),
@@ -229,10 +234,10 @@ final class VolumeServerParts {
                 .toList();
         return new StoreOptions(
                 directories,
-                config.indexDirectory(),
+                config.get(VolumeServerConfig.INDEX_DIRECTORY),
                 StoreOptions.DEFAULT_THREADS_PER_DISK,
                 StoreOptions.DEFAULT_QUEUE_PER_DISK,
-                config.syncsAlways() ? Durability.POWER_LOSS : Durability.PROCESS_DEATH,
+                config.get(VolumeServerConfig.SYNCS_ALWAYS) ? Durability.POWER_LOSS : Durability.PROCESS_DEATH,
                 StoreOptions.DEFAULT_LOCK_WAIT);
     }
 
@@ -240,7 +245,8 @@ final class VolumeServerParts {
         AccessControl access = server.access();
         PeerChunks.Keys keys = new PeerChunks.Keys(access.volumeReads(), access.volumeWrites());
         Stream<Path> directories = Stream.concat(
-                config.directories().stream().map(DataDirectorySettings::path), config.indexDirectory().stream());
+                config.get(VolumeServerConfig.DIRECTORIES).stream().map(DataDirectorySettings::path),
+                config.get(VolumeServerConfig.INDEX_DIRECTORY).stream());
         PeerChunks chunkHolders = server.addComponent(new PeerChunks(
                 locations,
                 master::self,
@@ -249,24 +255,26 @@ final class VolumeServerParts {
                 environment.random(),
                 environment.tls().outgoing()));
         ImageProcessor images = server.addComponent(new ImageProcessor(
-                config.limits().imageMemoryBytes(), config.limits().downloadWait()));
+                config.get(VolumeServerConfig.IMAGE_MEMORY_BYTES), config.get(VolumeServerConfig.DOWNLOAD_WAIT)));
         BlockChecksumCache checksums =
                 new BlockChecksumCache(Runtime.getRuntime().maxMemory() / HEAP_PER_CHECKSUM_BYTE);
         return new FileServices(
                 new FileServices.Volumes(store, ecVolumes, checksums, healing, directories.toList()),
                 new FileServices.Access(access.whiteList(), access.volumeWrites(), access.volumeReads()),
                 new FileServices.Limits(
-                        config.limits().fileBytes(),
-                        config.limits().bodyMemoryBytes(),
+                        config.get(VolumeServerConfig.FILE_LIMIT_BYTES),
+                        config.get(VolumeServerConfig.BODY_MEMORY_BYTES),
                         new FileServices.Transfers(
-                                config.limits().concurrentUploadBytes(),
-                                config.limits().uploadWait()),
+                                config.get(VolumeServerConfig.CONCURRENT_UPLOAD_BYTES),
+                                config.get(VolumeServerConfig.UPLOAD_WAIT)),
                         new FileServices.Transfers(
-                                config.limits().concurrentDownloadBytes(),
-                                config.limits().downloadWait())),
+                                config.get(VolumeServerConfig.CONCURRENT_DOWNLOAD_BYTES),
+                                config.get(VolumeServerConfig.DOWNLOAD_WAIT))),
                 new FileServices.Cluster(locations, replicas(), peerClient(), chunkHolders),
                 new FileServices.Content(
-                        new ManifestMemory(config.limits().manifestMemoryBytes()), images, config.rotatesUploads()),
+                        new ManifestMemory(config.get(VolumeServerConfig.MANIFEST_MEMORY_BYTES)),
+                        images,
+                        config.get(VolumeServerConfig.ROTATES_UPLOADS)),
                 new FileServices.Environment(
                         environment.http().allocator(),
                         environment.clock(),
@@ -299,7 +307,7 @@ final class VolumeServerParts {
     }
 
     private ReplicaLocator volumeLocations() {
-        if (config.masters().isEmpty()) return ReplicaLocator.WITHOUT_MASTER;
+        if (config.get(VolumeServerConfig.MASTERS).isEmpty()) return ReplicaLocator.WITHOUT_MASTER;
         return new CachedLocations(
                 new MasterLookups(master::master, master::ownMasters, server.channels(), environment.ticker()),
                 environment.ticker(),
@@ -316,7 +324,7 @@ final class VolumeServerParts {
                 masters::hasPlainReplicas,
                 master::self,
                 environment.ticker(),
-                config.limits().scrubBytesPerSecond());
+                config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND));
     }
 
     private BindableService administration(MaintenanceState state, StagedVolumes staged, EcRpcs shards) {
@@ -328,20 +336,20 @@ final class VolumeServerParts {
                 new ServerStatus(
                         store,
                         state,
-                        config.identity().dataCenter(),
-                        config.identity().rack()),
+                        config.get(VolumeServerConfig.IDENTITY).dataCenter(),
+                        config.get(VolumeServerConfig.IDENTITY).rack()),
                 new Pings(master::masters, master::master, server.channels(), environment.clock()),
                 new BatchDeletes(store, ecVolumes),
                 new VacuumRpcs(
                         store,
-                        config.limits().vacuumBytesPerSecond(),
+                        config.get(VolumeServerConfig.VACUUM_BYTES_PER_SECOND),
                         master::isLeaving,
                         metrics.vacuums(),
                         environment.ticker()),
                 new NeedleRpcs(store, environment.clock()),
                 new ScrubRpcs(
                         store,
-                        config.limits().scrubBytesPerSecond(),
+                        config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND),
                         new ReadOnlyMarker(marks, master),
                         master::isLeaving,
                         healing,
@@ -364,7 +372,7 @@ final class VolumeServerParts {
                         master::volumesChanged,
                         locations,
                         healing::received,
-                        config.limits().scrubBytesPerSecond()),
+                        config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND)),
                 shards));
         return withInterceptors(combined, state);
     }
@@ -381,7 +389,8 @@ final class VolumeServerParts {
     }
 
     private Routes adminRoutes(FileRoutes files) {
-        BooleanSupplier page = () -> !server.access().volumeWrites().isSet() || config.statusPage();
+        BooleanSupplier page =
+                () -> !server.access().volumeWrites().isSet() || config.get(VolumeServerConfig.STATUS_PAGE);
         Routes.Builder routes = Routes.builder().cleanPaths();
         new StatusRoutes(store, master::master, master::rejection, master::isLeaving, page, files.reads())
                 .addTo(routes);
@@ -404,16 +413,17 @@ final class VolumeServerParts {
      * @param otherPaths paths that are not file routes
      */
     private HttpServerOptions http(HttpServerOptions options, VolumeMetrics metrics, Set<String> otherPaths) {
-        return options.withTimeouts(
-                        HttpTimeouts.defaults().withIdle(config.limits().idle()))
+        return options.withTimeouts(HttpTimeouts.defaults().withIdle(config.get(VolumeServerConfig.IDLE_TIMEOUT)))
                 .withErrors(new FileErrors())
                 .withObserver(new ResponseHeaders(server.requestIds(), metrics, otherPaths));
     }
 
     private void startHeartbeat(ServerAddress address) {
-        if (config.masters().isEmpty()) return;
-        ServerIdentity identity = config.identity();
-        int publicPort = config.publicPort().isPresent() ? server.port(VolumeServer.PUBLIC_PORT) : address.httpPort();
+        if (config.get(VolumeServerConfig.MASTERS).isEmpty()) return;
+        ServerIdentity identity = config.get(VolumeServerConfig.IDENTITY);
+        int publicPort = config.get(VolumeServerConfig.PUBLIC_PORT).isPresent()
+                ? server.port(VolumeServer.PUBLIC_PORT)
+                : address.httpPort();
         String publicUrl = new ServerAddress(address.host(), publicPort, address.grpcPort()).http();
         NodeIdentity node = new NodeIdentity(
                 address.host(),
@@ -424,11 +434,12 @@ final class VolumeServerParts {
                 identity.dataCenter(),
                 identity.rack());
         KnownMasters known = new KnownMasters(
-                environment.disk(), config.directories().getFirst().path());
+                environment.disk(),
+                config.get(VolumeServerConfig.DIRECTORIES).getFirst().path());
         master.setHeartbeat(
                 address.http(),
                 server.addComponent(HeartbeatLoop.start(
-                        config.masters(),
+                        config.get(VolumeServerConfig.MASTERS),
                         known,
                         node,
                         () -> HeartbeatMessages.of(node, store.report()),

@@ -66,7 +66,7 @@ class CompactReplicationIT {
         master = FakeMaster.start(rpc, 0, FakeMaster.accepting(1L << 30));
         server = RunningServer.start(
                 Files.createDirectories(directory.resolve("data")),
-                config -> config.withMasters(List.of(master.address())));
+                config -> config.with(VolumeServerConfig.MASTERS, List.of(master.address())));
         server.allocate(3, "001", "");
     }
 

@@ -265,7 +265,7 @@ class ImageIT {
         server.put(FILE, sideways, "Content-Type", "image/jpeg");
         assertThat(server.get(FILE).body()).as("not rotated unless enabled").isEqualTo(sideways);
         server.close();
-        server = RunningServer.start(directory.path(), config -> config.withRotatesUploads(true));
+        server = RunningServer.start(directory.path(), config -> config.with(VolumeServerConfig.ROTATES_UPLOADS, true));
 
         HttpResponse<byte[]> stored = server.put("/3,02637037d6", sideways, "Content-Type", "image/jpeg");
         assertThat(text(stored)).contains("\"size\":" + sideways.length);

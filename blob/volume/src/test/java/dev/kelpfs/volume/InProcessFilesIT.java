@@ -125,22 +125,10 @@ class InProcessFilesIT {
     /** An empty result makes callers fall back to the cluster. Previously they got an unexpected exception. */
     @Test
     void returnsEmptyAtDownloadLimit(TestDirectory directory) throws Exception {
-        Limits defaults = Limits.DEFAULT;
-        Limits one = new Limits(
-                defaults.fileBytes(),
-                0,
-                50,
-                defaults.uploadWait(),
-                Duration.ofMillis(1),
-                defaults.idle(),
-                defaults.bodyMemoryBytes(),
-                defaults.imageMemoryBytes(),
-                defaults.manifestMemoryBytes(),
-                0,
-                0,
-                defaults.backgroundScrubBytesPerSecond());
         try (RunningServer limited = RunningServer.start(
-                Files.createDirectory(directory.resolve("limited")), config -> config.withLimits(one))) {
+                Files.createDirectory(directory.resolve("limited")),
+                config -> config.with(VolumeServerConfig.CONCURRENT_DOWNLOAD_BYTES, 50L)
+                        .with(VolumeServerConfig.DOWNLOAD_WAIT, Duration.ofMillis(1)))) {
             limited.allocate(3);
             InProcessFiles limitedFiles =
                     limited.server().offered(InProcessFiles.class).orElseThrow();

@@ -301,7 +301,8 @@ class ManifestIT {
                 FakeMaster master = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
                 RunningServer near = RunningServer.start(
                         Files.createDirectory(directory.resolve("near")),
-                        config -> config.withMasters(List.of(master.address())).withSecurity(keys))) {
+                        config -> config.with(VolumeServerConfig.MASTERS, List.of(master.address()))
+                                .withSecurity(keys))) {
             master.setVolumeLocations(server.address().http());
             near.allocate(4);
             String write = Tokens.bearer("write-key", "4,10637037d6");
@@ -333,10 +334,10 @@ class ManifestIT {
                 FakeMaster farMaster = FakeMaster.start(runtime, 0, FakeMaster.accepting(1L << 30));
                 RunningServer near = RunningServer.start(
                         Files.createDirectory(directory.resolve("near")),
-                        config -> config.withMasters(List.of(nearMaster.address())));
+                        config -> config.with(VolumeServerConfig.MASTERS, List.of(nearMaster.address())));
                 RunningServer far = RunningServer.start(
                         Files.createDirectory(directory.resolve("far")),
-                        config -> config.withMasters(List.of(farMaster.address())))) {
+                        config -> config.with(VolumeServerConfig.MASTERS, List.of(farMaster.address())))) {
             nearMaster.setVolumeLocations(far.address().http());
             farMaster.setVolumeLocations(near.address().http());
             near.allocate(4);

@@ -38,21 +38,11 @@ class ManyImagesIT {
 
     private static RunningServer start(TestDirectory directory, long imageMemoryBytes, Duration timeout)
             throws Exception {
-        Limits defaults = Limits.DEFAULT;
-        Limits limits = new Limits(
-                defaults.fileBytes(),
-                0,
-                0,
-                timeout,
-                timeout,
-                defaults.idle(),
-                defaults.bodyMemoryBytes(),
-                imageMemoryBytes,
-                defaults.manifestMemoryBytes(),
-                0,
-                0,
-                0);
-        RunningServer server = RunningServer.start(directory.path(), config -> config.withLimits(limits));
+        RunningServer server = RunningServer.start(
+                directory.path(),
+                config -> config.with(VolumeServerConfig.DOWNLOAD_WAIT, timeout)
+                        .with(VolumeServerConfig.IMAGE_MEMORY_BYTES, imageMemoryBytes)
+                        .with(VolumeServerConfig.BACKGROUND_SCRUB_BYTES_PER_SECOND, 0L));
         server.allocate(3);
         assertThat(server.put(FILE, noise()).statusCode()).isEqualTo(201);
         return server;

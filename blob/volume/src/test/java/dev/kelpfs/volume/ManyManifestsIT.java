@@ -33,21 +33,10 @@ class ManyManifestsIT {
 
     @Test
     void limitsTotalManifestMemory(TestDirectory directory) throws Exception {
-        Limits defaults = Limits.DEFAULT;
-        Limits limits = new Limits(
-                defaults.fileBytes(),
-                0,
-                0,
-                defaults.uploadWait(),
-                defaults.downloadWait(),
-                defaults.idle(),
-                defaults.bodyMemoryBytes(),
-                defaults.imageMemoryBytes(),
-                3000,
-                0,
-                0,
-                0);
-        try (RunningServer server = RunningServer.start(directory.path(), config -> config.withLimits(limits))) {
+        try (RunningServer server = RunningServer.start(
+                directory.path(),
+                config -> config.with(VolumeServerConfig.MANIFEST_MEMORY_BYTES, 3000L)
+                        .with(VolumeServerConfig.BACKGROUND_SCRUB_BYTES_PER_SECOND, 0L))) {
             server.allocate(3);
             server.put("/3,01637037d6", new byte[CHUNK_BYTES]);
             assertThat(server.put(LONG + "?cm=true", manifest(20)).statusCode()).isEqualTo(201);

@@ -373,7 +373,7 @@ class ReadIT {
         server = RunningServer.start(
                 directory,
                 config -> config.withListeners(Listeners.ephemeral("127.0.0.1").withMetrics(0))
-                        .withPublicPort(OptionalInt.of(0)));
+                        .with(VolumeServerConfig.PUBLIC_PORT, OptionalInt.of(0)));
         int port = server.server().port(VolumeServer.PUBLIC_PORT).orElseThrow();
 
         assertThat(server.send(port, "GET", FILE, new byte[0]).body()).isEqualTo(LETTERS);

@@ -74,8 +74,8 @@ class ReplicationIT {
         return RunningServer.start(
                 Files.createDirectories(directory.resolve(name)),
                 config -> config.withSecurity(security)
-                        .withMasters(List.of(master.address()))
-                        .withReadMode(ReadMode.PROXY)
+                        .with(VolumeServerConfig.MASTERS, List.of(master.address()))
+                        .with(VolumeServerConfig.READ_MODE, ReadMode.PROXY)
                         .withListeners(new Listeners("127.0.0.1", port, 0, "127.0.0.1", OptionalInt.empty())));
     }
 
@@ -252,7 +252,8 @@ class ReplicationIT {
     void replicatesToServerThatSyncsEveryWrite() throws Exception {
         try (RunningServer syncing = RunningServer.start(
                 Files.createDirectories(directory.resolve("syncing")),
-                plain -> plain.withMasters(List.of(master.address())).withSyncsAlways(true))) {
+                plain -> plain.with(VolumeServerConfig.MASTERS, List.of(master.address()))
+                        .with(VolumeServerConfig.SYNCS_ALWAYS, true))) {
             syncing.allocate(3, "001", "");
             master.setVolumeLocations(first.address().http(), syncing.address().http());
             for (int i = 1; i <= 5; i++) {

@@ -94,8 +94,8 @@ public final class RunningServer implements AutoCloseable {
         VolumeServerConfig config = VolumeServerConfig.defaults(
                         "127.0.0.1", List.of(DataDirectorySettings.of(directory).withMaxVolumes(8)))
                 .withListeners(Listeners.ephemeral("127.0.0.1"))
-                .withMasters(List.of())
-                .withPreStop(Duration.ZERO);
+                .with(VolumeServerConfig.MASTERS, List.of())
+                .with(VolumeServerConfig.PRE_STOP, Duration.ZERO);
         return new RunningServer(change.apply(config), disk);
     }
 

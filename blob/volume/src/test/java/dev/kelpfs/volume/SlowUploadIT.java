@@ -28,21 +28,10 @@ class SlowUploadIT {
 
     @BeforeEach
     void start(TestDirectory directory) throws IOException {
-        Limits normal = Limits.DEFAULT;
-        Limits small = new Limits(
-                normal.fileBytes(),
-                0,
-                0,
-                normal.uploadWait(),
-                normal.downloadWait(),
-                normal.idle(),
-                8 * MIB,
-                normal.imageMemoryBytes(),
-                normal.manifestMemoryBytes(),
-                0,
-                0,
-                0);
-        server = RunningServer.start(directory.path(), config -> config.withLimits(small));
+        server = RunningServer.start(
+                directory.path(),
+                config -> config.with(VolumeServerConfig.BODY_MEMORY_BYTES, 8L * MIB)
+                        .with(VolumeServerConfig.BACKGROUND_SCRUB_BYTES_PER_SECOND, 0L));
         server.allocate(3);
     }
 

@@ -150,9 +150,9 @@ class ThrottleIT {
             throws IOException {
         return RunningServer.start(
                 Files.createDirectories(directory.resolve(name)),
-                config -> config.withMasters(List.of(master.address()))
-                        .withReadMode(mode)
-                        .withLimits(limits(0, 1000)));
+                config -> limited(config, 0, 1000)
+                        .with(VolumeServerConfig.MASTERS, List.of(master.address()))
+                        .with(VolumeServerConfig.READ_MODE, mode));
     }
 
     /** Requests the large file without consuming the response, and waits until another read is throttled. */
@@ -177,23 +177,16 @@ class ThrottleIT {
     }
 
     private static RunningServer start(TestDirectory directory, long uploads, long downloads) throws IOException {
-        return RunningServer.start(directory.path(), config -> config.withLimits(limits(uploads, downloads)));
+        return RunningServer.start(directory.path(), config -> limited(config, uploads, downloads));
     }
 
-    private static Limits limits(long uploads, long downloads) {
+    private static VolumeServerConfig limited(VolumeServerConfig config, long uploads, long downloads) {
         Duration timeout = Duration.ofMillis(200);
-        return new Limits(
-                Limits.DEFAULT.fileBytes(),
-                uploads,
-                downloads,
-                timeout,
-                timeout,
-                IDLE_TIMEOUT,
-                Limits.DEFAULT.bodyMemoryBytes(),
-                Limits.DEFAULT.imageMemoryBytes(),
-                Limits.DEFAULT.manifestMemoryBytes(),
-                0,
-                0,
-                0);
+        return config.with(VolumeServerConfig.CONCURRENT_UPLOAD_BYTES, uploads)
+                .with(VolumeServerConfig.CONCURRENT_DOWNLOAD_BYTES, downloads)
+                .with(VolumeServerConfig.UPLOAD_WAIT, timeout)
+                .with(VolumeServerConfig.DOWNLOAD_WAIT, timeout)
+                .with(VolumeServerConfig.IDLE_TIMEOUT, IDLE_TIMEOUT)
+                .with(VolumeServerConfig.BACKGROUND_SCRUB_BYTES_PER_SECOND, 0L);
     }
 }

@@ -19,7 +19,8 @@ class UsableDirectoriesIT {
     private static RunningServer start(Path... directories) throws IOException {
         return RunningServer.start(
                 directories[0],
-                config -> config.withDirectories(
+                config -> config.with(
+                        VolumeServerConfig.DIRECTORIES,
                         Stream.of(directories).map(DataDirectorySettings::of).toList()));
     }
 

@@ -41,7 +41,7 @@ class WarmUpIT {
         Files.createFile(Files.createDirectory(data.resolve(".warm-up")).resolve("left by a killed server"));
         try (RunningServer server = RunningServer.start(
                 data,
-                config -> config.withWarmsUp(true)
+                config -> config.with(VolumeServerConfig.WARMS_UP, true)
                         .withListeners(Listeners.ephemeral("127.0.0.1").withMetrics(0)),
                 new ForwardingDisk(RealDisk.create(), CountingFile::new))) {
             Await.until("files are stored", Await.MAX_TIMEOUT, () -> writes.get() >= WRITES);

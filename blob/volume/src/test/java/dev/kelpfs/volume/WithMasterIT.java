@@ -64,9 +64,9 @@ class WithMasterIT {
     private RunningServer start(TestDirectory directory, ReadMode mode) throws Exception {
         RunningServer server = RunningServer.start(
                 directory.path(),
-                config -> config.withMasters(List.of(master.address()))
-                        .withReadMode(mode)
-                        .withIdentity(ServerIdentity.NONE.in("dc1", "rack1")));
+                config -> config.with(VolumeServerConfig.MASTERS, List.of(master.address()))
+                        .with(VolumeServerConfig.READ_MODE, mode)
+                        .with(VolumeServerConfig.IDENTITY, ServerIdentity.NONE.in("dc1", "rack1")));
         assertThat(master.next().hasVolumeDigest()).as("full heartbeat").isTrue();
         assertThat(master.next().getHasNoEcShards()).as("shard heartbeat").isTrue();
         return server;
@@ -80,8 +80,8 @@ class WithMasterIT {
         }
         try (RunningServer server = RunningServer.start(
                 directory.path(),
-                config -> config.withMasters(List.of(master.address()))
-                        .withIdentity(ServerIdentity.NONE.in("dc1", "rack1")))) {
+                config -> config.with(VolumeServerConfig.MASTERS, List.of(master.address()))
+                        .with(VolumeServerConfig.IDENTITY, ServerIdentity.NONE.in("dc1", "rack1")))) {
             Heartbeat full = master.next();
             assertThat(full.getIp()).isEqualTo("127.0.0.1");
             assertThat(full.getPort()).isEqualTo(server.address().httpPort());
@@ -108,8 +108,8 @@ class WithMasterIT {
     void rejectsForeignLeaderAndReportsItInStatus(TestDirectory directory) throws Exception {
         Files.writeString(directory.path().resolve(".kelp-masters"), "cluster a\n");
         master.advertise("b", master.address(), master.address());
-        try (RunningServer server =
-                RunningServer.start(directory.path(), config -> config.withMasters(List.of(master.address())))) {
+        try (RunningServer server = RunningServer.start(
+                directory.path(), config -> config.with(VolumeServerConfig.MASTERS, List.of(master.address())))) {
             Await.until("the status reports both clusters", TIMEOUT, () -> {
                 master.publishView();
                 String status = new String(server.get("/status").body(), StandardCharsets.UTF_8);
@@ -133,8 +133,8 @@ class WithMasterIT {
     void unservedVolumesAreReportedAndTheirIdsNotReused(TestDirectory directory) throws Exception {
         Path info = directory.path().resolve("5.vif");
         Files.writeString(info, "{\"files\":[{\"backendType\":\"s3\",\"key\":\"k\"}]}");
-        try (RunningServer server =
-                RunningServer.start(directory.path(), config -> config.withMasters(List.of(master.address())))) {
+        try (RunningServer server = RunningServer.start(
+                directory.path(), config -> config.with(VolumeServerConfig.MASTERS, List.of(master.address())))) {
             assertThat(master.next().getDeletedVolumesList())
                     .extracting(VolumeShortInformationMessage::getId)
                     .containsExactly(5);
@@ -195,7 +195,8 @@ class WithMasterIT {
     void busyServerStopsAfterPreStopDelay(TestDirectory directory) throws Exception {
         RunningServer server = RunningServer.start(
                 directory.path(),
-                config -> config.withMasters(List.of(master.address())).withPreStop(Duration.ofHours(1)));
+                config -> config.with(VolumeServerConfig.MASTERS, List.of(master.address()))
+                        .with(VolumeServerConfig.PRE_STOP, Duration.ofHours(1)));
         master.next();
         Thread client = Thread.ofVirtual().start(() -> {
             try {

@@ -270,7 +270,7 @@ class WriteIT {
     void rejectsFilesOverSizeLimit(int limit) throws Exception {
         server.close();
         server = RunningServer.start(
-                directory, config -> config.withLimits(config.limits().withFileBytes(limit)));
+                directory, config -> config.with(VolumeServerConfig.FILE_LIMIT_BYTES, (long) limit));
         byte[] data = Seed.announced("limit").bytes(limit + 1);
 
         assertThat(text(server.put(FILE, data))).contains("file over the limited " + limit + " bytes");
@@ -339,7 +339,8 @@ class WriteIT {
     void errorsDoNotContainLocalDirectories() throws Exception {
         server.close();
         Path indexes = directory.resolve("indexes");
-        server = RunningServer.start(directory, config -> config.withIndexDirectory(Optional.of(indexes)));
+        server = RunningServer.start(
+                directory, config -> config.with(VolumeServerConfig.INDEX_DIRECTORY, Optional.of(indexes)));
         server.allocate(4);
         server.put("/4,01637037d6", HELLO);
         server.put("/4,03637037d6", HELLO);
@@ -347,7 +348,8 @@ class WriteIT {
         byte[] rows = Files.readAllBytes(indexes.resolve("4.idx"));
         Files.write(
                 indexes.resolve("4.idx"), ByteBuffer.wrap(rows).putLong(0, 9).array());
-        server = RunningServer.start(directory, config -> config.withIndexDirectory(Optional.of(indexes)));
+        server = RunningServer.start(
+                directory, config -> config.with(VolumeServerConfig.INDEX_DIRECTORY, Optional.of(indexes)));
         for (HttpResponse<byte[]> rejected :
                 List.of(server.put("/4,02637037d6", HELLO), server.delete("/4,03637037d6"))) {
             assertThat(rejected.statusCode()).isEqualTo(500);

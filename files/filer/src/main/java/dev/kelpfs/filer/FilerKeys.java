@@ -5,7 +5,6 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.KnownKey;
 import dev.kelpfs.core.tls.TlsSettings;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.filer.http.HttpSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,40 +53,5 @@ public final class FilerKeys {
     /** Returns the {@code filer.toml} sections that select path-specific databases, keyed by directory. */
     public static Map<EntryPath, String> databasesForPaths(Configuration configuration) throws ConfigurationException {
         return StoreSections.forPaths(configuration);
-    }
-
-    /** Returns the settings with the configured values applied. */
-    public static FilerConfig apply(Configuration configuration, FilerConfig config) throws ConfigurationException {
-        HttpSettings http = config.http();
-        HttpSettings.Listing listing = http.listing();
-        List<String> origins = configuration.stringList("cors.allowed_origins.values");
-        return new FilerConfig(
-                config.server(),
-                config.masters(),
-                config.store(),
-                config.database(),
-                config.group(),
-                EntryPath.parse(configuration.text(
-                        "filer.options.buckets_folder", config.buckets().toString())),
-                config.placement(),
-                new HttpSettings(
-                        http.chunkBytes(),
-                        http.inlineBelowBytes(),
-                        http.encryptsData(),
-                        http.owner(),
-                        new HttpSettings.Listing(
-                                listing.limit(),
-                                listing.enabled(),
-                                configuration.flag(
-                                        "filer.expose_directory_metadata.enabled", listing.exposesMetadata()),
-                                listing.deletesDirectories()),
-                        configuration.flag("filer.options.recursive_delete", http.deletesRecursively()),
-                        origins.isEmpty() ? http.allowedOrigins() : origins,
-                        http.readOnlyPort(),
-                        http.resumable(),
-                        http.transfers()),
-                config.remoteEndpoints(),
-                config.durability(),
-                config.storeDecorator());
     }
 }

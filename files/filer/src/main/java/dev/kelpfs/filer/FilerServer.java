@@ -19,6 +19,7 @@ import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.http.ChunkProxy;
 import dev.kelpfs.filer.http.FilerRoutes;
+import dev.kelpfs.filer.http.HttpSettings;
 import dev.kelpfs.filer.replication.FilerGroup;
 import dev.kelpfs.filer.replication.OtherFilers;
 import dev.kelpfs.filer.rpc.DigestCalls;
@@ -104,9 +105,9 @@ public final class FilerServer {
             FilerConfig config, ServerBuilder server, Consumer<LocalFiles> embedded, Optional<Server> volumes)
             throws IOException {
         ServerEnvironment environment = server.environment();
-        BucketPaths buckets = new BucketPaths(config.buckets());
+        BucketPaths buckets = new BucketPaths(config.get(FilerConfig.BUCKETS));
         KelpClient client = server.addComponent(KelpClient.connect(
-                ClientOptions.of(config.masters())
+                ClientOptions.of(config.get(FilerConfig.MASTERS))
                         .withChunksOf(0)
                         .withDeletedFiles()
                         .forServer()
@@ -115,8 +116,8 @@ public final class FilerServer {
         client.follow();
         Optional<LocalVolumes> local = volumes.flatMap(LocalVolumes::of);
         EntryStore opened = EntryStoreFactory.open(
-                config.store(),
-                config.database(),
+                config.get(FilerConfig.STORE),
+                config.get(FilerConfig.DATABASE),
                 environment.disk(),
                 environment.clock(),
                 new StoreOwner(
@@ -125,7 +126,10 @@ public final class FilerServer {
                         environment.random(),
                         environment.fatal()));
         SyncingStore store = server.addComponent(SyncingStore.open(
-                config.storeDecorator().apply(opened), config.durability(), local, environment.ticker()));
+                config.get(FilerConfig.STORE_DECORATOR).apply(opened),
+                config.get(FilerConfig.DURABILITY),
+                local,
+                environment.ticker()));
         ChangeLog log = ChangeLog.open(store, environment.clock(), environment.random());
         server.addComponent(new PeriodicTask(
                         "change log retention",
@@ -137,8 +141,9 @@ public final class FilerServer {
                         })
                 .start());
         PathRulesFile rules = new PathRulesFile();
-        KelpClient members = server.addComponent(KelpClient.connect(
-                ClientOptions.of(config.masters()).withSingleAttempt().withTls(server.clientTls())));
+        KelpClient members = server.addComponent(KelpClient.connect(ClientOptions.of(config.get(FilerConfig.MASTERS))
+                .withSingleAttempt()
+                .withTls(server.clientTls())));
         Optional<FilerGroup> group = opened instanceof RocksDbStore replicable
                 ? Optional.of(server.addComponent(openGroup(config, server, replicable, log, members)))
                 : Optional.empty();
@@ -156,7 +161,7 @@ public final class FilerServer {
                 leases,
                 log,
                 store);
-        PathPlacement placement = new PathPlacement(rules, buckets::of, config.placement());
+        PathPlacement placement = new PathPlacement(rules, buckets::of, config.get(FilerConfig.PLACEMENT));
         Namespace namespace = server.addComponent(Namespace.open(
                 store,
                 log,
@@ -165,9 +170,9 @@ public final class FilerServer {
                 rules,
                 new ClusterData(
                         members,
-                        config.group(),
+                        config.get(FilerConfig.GROUP),
                         log::signature,
-                        config.placement().collection(),
+                        config.get(FilerConfig.PLACEMENT).collection(),
                         chunks,
                         placement)));
         server.addComponent(new PeriodicTask(
@@ -180,25 +185,32 @@ public final class FilerServer {
                         })
                 .start());
         // Only for the embedded store: an external database may be shared with other filers.
-        if (config.database().isEmpty())
+        if (config.get(FilerConfig.DATABASE).isEmpty())
             server.addComponent(new EmptyStoreDeregistration(namespace, members, log, environment.ticker()));
         ChunkMemory memory = new ChunkMemory(CHUNK_MEMORY_BYTES);
         ChunkReader reader = new ChunkReader(chunks, memory, server.threads());
         server.addComponent(rules).follow(namespace, log, reader);
         ChunkWriter writer = new ChunkWriter(chunks, memory, server.threads(), new SecureRandom());
         ChunkManifests manifests = new ChunkManifests(chunks);
-        FileWriter files =
-                new FileWriter(writer, namespace, placement, config.http().files(), environment.clock());
+        FileWriter files = new FileWriter(
+                writer, namespace, placement, HttpSettings.files(config.settings()), environment.clock());
         RemoteFiles remote = server.addComponent(log.assumingCurrent(() -> RemoteFiles.follow(
                 namespace,
                 log,
                 new RemoteFiles.StoreContext(
-                        files, reader, config.http().chunkBytes(), environment.clock(), server.threads()),
-                config.remoteEndpoints())));
+                        files, reader, config.get(HttpSettings.CHUNK_BYTES), environment.clock(), server.threads()),
+                config.get(FilerConfig.REMOTE_ENDPOINTS))));
         ManifestWriter manifestWriter =
-                new ManifestWriter(namespace, writer, placement, config.http().encryptsData());
+                new ManifestWriter(namespace, writer, placement, config.get(HttpSettings.ENCRYPTS_DATA));
         server.addComponent(DataDeletions.start(
-                store, log, client, local, manifests, reader.reads(), config.buckets(), environment.ticker()));
+                store,
+                log,
+                client,
+                local,
+                manifests,
+                reader.reads(),
+                config.get(FilerConfig.BUCKETS),
+                environment.ticker()));
         ChunkProxy proxy = server.addComponent(new ChunkProxy(
                 client,
                 server.access(),
@@ -218,20 +230,19 @@ public final class FilerServer {
                 proxy,
                 rules,
                 buckets,
-                config.http(),
+                config.settings(),
                 server.access(),
                 environment.clock(),
                 environment.ticker(),
                 environment.random());
         RequestMetrics metrics = new RequestMetrics(environment.metrics(), "SeaweedFS_filer_");
-        server.http(FilerRoutes.of(parts), options -> FilerRoutes.decorate(options, config.http(), metrics));
-        config.http()
-                .readOnlyPort()
+        server.http(FilerRoutes.of(parts), options -> FilerRoutes.decorate(options, config.settings(), metrics));
+        config.get(HttpSettings.READ_ONLY_PORT)
                 .ifPresent(port -> server.http(
                         "readonly",
                         port,
                         FilerRoutes.readOnly(parts),
-                        options -> FilerRoutes.decorate(options, config.http(), metrics)));
+                        options -> FilerRoutes.decorate(options, config.settings(), metrics)));
         AtomicBoolean isStopping = new AtomicBoolean();
         FilerService.Parts service = new FilerService.Parts(
                 store,
@@ -244,8 +255,8 @@ public final class FilerServer {
                 client,
                 rules,
                 remote,
-                config.placement(),
-                config.http().listing().limit(),
+                config.get(FilerConfig.PLACEMENT),
+                config.get(HttpSettings.LIST_LIMIT),
                 configurationResponse(config),
                 () -> server.address().toString(),
                 environment.clock(),
@@ -259,8 +270,8 @@ public final class FilerServer {
         server.grpc(entries.intercepted());
         server.grpc(streams);
         if (group.isEmpty()) {
-            Optional<String> conflict =
-                    new OtherFilers(members, server.channels(), config.group()).conflict(log.signature(), _ -> false);
+            Optional<String> conflict = new OtherFilers(members, server.channels(), config.get(FilerConfig.GROUP))
+                    .conflict(log.signature(), _ -> false);
             if (conflict.isPresent()) throw new IOException(conflict.get());
         }
         embedded.accept(new LocalFiles(
@@ -271,8 +282,8 @@ public final class FilerServer {
                 remote,
                 files,
                 manifestWriter,
-                config.buckets(),
-                config.masters(),
+                config.get(FilerConfig.BUCKETS),
+                config.get(FilerConfig.MASTERS),
                 readiness));
         ServerAddress self = server.listen();
         server.addComponent(streams);
@@ -288,8 +299,9 @@ public final class FilerServer {
         // Register only the store that this filer ends up with.
         CompletableFuture<Void> placed = group.map(FilerGroup::placed).orElse(CompletableFuture.completedFuture(null));
         CompletableFuture<ClusterVolumeMap> registration = placed.thenApply(_ -> ClusterVolumeMap.register(
-                ClientOptions.of(config.masters()),
-                new ClusterVolumeMap.Member("filer", config.group(), self.withBothPorts(), log.signature()),
+                ClientOptions.of(config.get(FilerConfig.MASTERS)),
+                new ClusterVolumeMap.Member(
+                        "filer", config.get(FilerConfig.GROUP), self.withBothPorts(), log.signature()),
                 server.channels()));
         server.addComponent(() -> {
             placed.cancel(false);
@@ -310,7 +322,13 @@ public final class FilerServer {
                 new RaftTransportService(),
                 new RaftLeaderService());
         FilerGroup group = FilerGroup.open(new FilerGroup.Parts(
-                store, config.store().orElseThrow(), log, masters, config.group(), raft, environment.fatal()));
+                store,
+                config.get(FilerConfig.STORE).orElseThrow(),
+                log,
+                masters,
+                config.get(FilerConfig.GROUP),
+                raft,
+                environment.fatal()));
         server.grpc(raft.transport());
         server.grpc(raft.leaderCalls());
         server.grpc(new FilerGroupCalls(group));
@@ -321,16 +339,16 @@ public final class FilerServer {
 
     private static GetFilerConfigurationResponse configurationResponse(FilerConfig config) {
         GetFilerConfigurationResponse.Builder response = GetFilerConfigurationResponse.newBuilder()
-                .setCollection(config.placement().collection())
-                .setReplication(config.placement().replication())
-                .setMaxMb(config.http().chunkBytes() >> 20)
-                .setCipher(config.http().encryptsData())
-                .setDirBuckets(config.buckets().toString())
+                .setCollection(config.get(FilerConfig.PLACEMENT).collection())
+                .setReplication(config.get(FilerConfig.PLACEMENT).replication())
+                .setMaxMb(config.get(HttpSettings.CHUNK_BYTES) >> 20)
+                .setCipher(config.get(HttpSettings.ENCRYPTS_DATA))
+                .setDirBuckets(config.get(FilerConfig.BUCKETS).toString())
                 .setVersion(KelpVersion.full())
-                .setFilerGroup(config.group())
+                .setFilerGroup(config.get(FilerConfig.GROUP))
                 .setMajorVersion(MAJOR)
                 .setMinorVersion(MINOR);
-        config.masters().forEach(master -> response.addMasters(master.toString()));
+        config.get(FilerConfig.MASTERS).forEach(master -> response.addMasters(master.toString()));
         return response.build();
     }
 }

@@ -103,7 +103,8 @@ public final class FilerCluster implements AutoCloseable {
     }
 
     private ServerFactory factory(String name, UnaryOperator<FilerConfig> changes) {
-        return ClusterBuilder.filer(directory.resolve(name), config -> changes.apply(config.withGroup(name)));
+        return ClusterBuilder.filer(
+                directory.resolve(name), config -> changes.apply(config.with(FilerConfig.GROUP, name)));
     }
 
     /** Returns the file API of the most recently started filer, as in-process gateways see it. */

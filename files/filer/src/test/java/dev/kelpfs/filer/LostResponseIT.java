@@ -50,8 +50,8 @@ class LostResponseIT {
     static void start() throws IOException {
         directory = TestDirectory.create("lost-response");
         cluster = FilerCluster.start(directory);
-        first = cluster.filer("first", config -> config.withGroup("pair"));
-        second = cluster.filer("second", config -> config.withGroup("pair"));
+        first = cluster.filer("first", config -> config.with(FilerConfig.GROUP, "pair"));
+        second = cluster.filer("second", config -> config.with(FilerConfig.GROUP, "pair"));
         other = FilerClient.connect(FilerClientOptions.of(second.address()));
     }
 

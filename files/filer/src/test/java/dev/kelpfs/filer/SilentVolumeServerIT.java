@@ -21,6 +21,7 @@ import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
+import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.ServerSettings;
@@ -100,7 +101,8 @@ class SilentVolumeServerIT {
                     "cluster", "silent", new InetSocketAddress(PROXY_HOST, port), new InetSocketAddress(HOST, port)));
         }
         ServerAddress master = add(ClusterBuilder.master(
-                directory.resolve("master"), config -> config.withDefaultReplication(ReplicaPlacement.parse("001"))));
+                directory.resolve("master"),
+                config -> config.with(MasterConfig.DEFAULT_REPLICATION, ReplicaPlacement.parse("001"))));
         ServerAddress silent = addVolumeServer(
                 "silent",
                 config -> config.withServer(new ServerSettings(PROXY_HOST, Listeners.on(HOST, ports.http()))));

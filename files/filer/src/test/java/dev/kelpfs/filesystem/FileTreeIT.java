@@ -8,6 +8,7 @@ import dev.kelpfs.client.FileContent;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.filer.FilerCluster;
+import dev.kelpfs.filer.http.HttpSettings;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filerclient.FilerException;
@@ -38,7 +39,7 @@ class FileTreeIT {
     void start() throws IOException {
         directory = TestDirectory.create("file-tree");
         cluster = FilerCluster.start(directory);
-        filer = cluster.filer("names", config -> config.withHttp(config.http().withChunksOf(1 << 20)));
+        filer = cluster.filer("names", config -> config.with(HttpSettings.CHUNK_BYTES, 1 << 20));
         local = new LocalFileTree(cluster.files());
         remote = RemoteFileTree.connect(FilerClientOptions.of(filer.address()), id -> "");
         volumes = KelpClient.connect(ClientOptions.of(cluster.master()));

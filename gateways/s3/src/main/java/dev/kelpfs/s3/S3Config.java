@@ -1,6 +1,17 @@
 package dev.kelpfs.s3;
 
+import static dev.kelpfs.flags.Setting.between;
+import static dev.kelpfs.flags.Setting.mebibytes;
+import static dev.kelpfs.flags.Setting.parsedBy;
+
+import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.tls.TlsSettings;
+import dev.kelpfs.flags.Flag;
+import dev.kelpfs.flags.Setting;
+import dev.kelpfs.flags.SettingSource;
+import dev.kelpfs.flags.SettingTable;
+import dev.kelpfs.flags.Settings;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.s3.encryption.KeySource;
@@ -9,35 +20,138 @@ import dev.kelpfs.s3.monitoring.AuditSettings;
 import dev.kelpfs.s3.notification.EventTargets;
 import dev.kelpfs.s3.protocol.BucketHosts;
 import dev.kelpfs.s3.store.FileModeTree;
+import dev.kelpfs.serving.ServerConfig;
 import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.serving.TrustedProxies;
+import java.net.URI;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
-/**
- * S3 gateway configuration.
- *
- * @param identities the configured identities; if empty, those stored in the filer are used, and if there are none, an
- *     initial key is created
- * @param hosts the domains for virtual-hosted-style bucket names
- * @param https the gateway's own certificate and port; empty to use the settings shared by all servers
- * @param encryption the key source for server-side encryption
- * @param buckets buckets to create at startup if missing
- * @param audit the audit log destination; empty to disable it
- * @param events the targets for bucket events
- * @param options operator-tunable behavior
- */
-public record S3Config(
-        ServerSettings server,
-        Identities identities,
-        BucketHosts hosts,
-        Optional<Https> https,
-        KeySource encryption,
-        List<String> buckets,
-        Optional<AuditSettings> audit,
-        EventTargets events,
-        Options options) {
+/** An S3 gateway's settings. Immutable. Source: docs/protocol/command-line.md, weed s3. */
+public final class S3Config extends ServerConfig<S3Config> {
+    private static final SettingTable TABLE = new SettingTable();
+    private static final int OCTAL = 8;
+    private static final Duration MIN_LIFECYCLE_DAY = Duration.ofSeconds(10);
+
+    /** The configured identities; if empty, those stored in the filer are used, and if there are none, an initial key is created. */
+    public static final Setting<Identities> IDENTITIES = TABLE.required();
+
+    /** The key source for server-side encryption. */
+    public static final Setting<KeySource> ENCRYPTION = TABLE.value(KeySource.FILER);
+
+    /** The buckets to create at startup if missing. */
+    public static final Setting<List<String>> BUCKETS = TABLE.value(List.of());
+
+    /** The targets for bucket events. */
+    public static final Setting<EventTargets> EVENTS = TABLE.value(EventTargets.NONE);
+
+    /** The maximum time between bytes sent to a client during a copy or multipart completion; the first byte may take twice as long. */
+    public static final Setting<Duration> KEEP_ALIVE_INTERVAL = TABLE.value(Duration.ofSeconds(10));
+
+    /** The gateway's own certificate and port; empty to use the settings shared by all servers. */
+    public static final Setting<Optional<Https>> HTTPS = TABLE.of(
+            S3Config::https,
+            Flag.integer(
+                    "port.https",
+                    0,
+                    "additional TLS port; with 0, the main port uses TLS if a certificate is configured"),
+            Flag.text("key.file", "", "TLS private key in PEM format; reloaded when it changes")
+                    .notSecret(),
+            Flag.text("cert.file", "", "TLS certificate in PEM format; reloaded when it changes"),
+            Flag.text("cacert.file", "", "CA certificate for verifying clients, used with -tlsVerifyClientCert"),
+            Flag.toggle("tlsVerifyClientCert", false, "require client certificates signed by the CA in -cacert.file"));
+
+    public static final Setting<BucketHosts> HOSTS = TABLE.flag(
+            Flag.text(
+                    "domainName",
+                    "",
+                    "domains for virtual-hosted-style requests, such as s3.example.com for pictures.s3.example.com"),
+            parsedBy(BucketHosts::of));
+
+    /** The host name that clients use in signatures; empty if unset. */
+    public static final Setting<String> SIGNED_HOST = TABLE.flag(
+            Flag.text(
+                    "externalUrl",
+                    "",
+                    "URL that clients use, if a proxy does not forward it; defaults to S3_EXTERNAL_URL"),
+            S3Config::signedHost);
+
+    public static final Setting<TrustedProxies> PROXIES = TABLE.flag(
+            Flag.text(
+                    "trustedProxies",
+                    "",
+                    "trusted remote proxies, such as 10.0.0.7,10.1.0.0/16; local proxies are always trusted"),
+            parsedBy(TrustedProxies::of));
+
+    public static final Setting<List<String>> ALLOWED_ORIGINS = TABLE.flag(
+            Flag.text(
+                    "allowedOrigins",
+                    "",
+                    "CORS origins allowed for buckets without CORS rules, such as https://a.example, or * for all"),
+            SettingSource::items);
+
+    public static final Setting<Optional<AuditSettings>> AUDIT = TABLE.flag(
+            Flag.text(
+                    "auditLogConfig",
+                    "",
+                    "JSON file that sets the audit log destination: file, or fluent_host and fluent_port"),
+            (source, flag) -> source.file(
+                    flag, json -> AuditSettings.parse(json, source.environment().getOrDefault("ENVIRONMENT", ""))));
+
+    public static final Setting<IamApi.Access> IAM = TABLE.of(
+            S3Config::iam,
+            Flag.toggle("iam", true, "serve IAM and STS on the S3 port"),
+            Flag.toggle("iam.readOnly", false, "reject IAM changes to users, roles and policies"));
+
+    public static final Setting<Boolean> ENCRYPTS_DATA = TABLE.flag(
+            Flag.toggle(
+                    "encryptVolumeData",
+                    false,
+                    "encrypt all data before sending it to volume servers; the keys are stored in the filer"),
+            SettingSource::isOn);
+
+    public static final Setting<Boolean> DELETES_FULL_BUCKETS = TABLE.flag(
+            Flag.toggle(
+                    "allowDeleteBucketNotEmpty",
+                    false,
+                    "allow deleting non-empty buckets, unless they have Object Lock enabled"),
+            SettingSource::isOn);
+
+    public static final Setting<Boolean> CREATES_BUCKETS = TABLE.flag(
+            Flag.toggle("autoCreateBucket", false, "create a missing bucket when an administrator uploads to it"),
+            SettingSource::isOn);
+
+    public static final Setting<Integer> FILE_MODE = TABLE.flag(
+            Flag.text("defaultFileMode", "", "octal file mode of new objects when accessed as files; defaults to 0660"),
+            S3Config::fileMode);
+
+    /** In whole seconds. */
+    public static final Setting<Duration> LIFECYCLE_DAY = TABLE.flag(
+            Flag.duration("lifecycleDay", "24h", "length of a day in lifecycle rules; shorten it for testing"),
+            S3Config::lifecycleDay);
+
+    public static final Setting<Duration> IDLE_TIMEOUT = TABLE.flag(
+            Flag.integer("idleTimeout", 120, "seconds after which an idle connection is closed"),
+            (source, flag) -> Duration.ofSeconds(source.integer(flag, 1, 86_400)));
+
+    public static final Setting<Long> CONCURRENT_UPLOAD_BYTES = TABLE.flag(
+            Flag.integer(
+                    "concurrentUploadLimitMB",
+                    0,
+                    "maximum total size of in-flight uploads before new ones wait; 0 for unlimited"),
+            mebibytes(0));
+
+    public static final Setting<Integer> CONCURRENT_UPLOADS = TABLE.flag(
+            Flag.integer(
+                    "concurrentFileUploadLimit",
+                    0,
+                    "maximum number of in-flight uploads before new ones wait; 0 for unlimited"),
+            between(0, 1 << 30));
+
     /**
      * Client-facing TLS. The files are reloaded when they change.
      *
@@ -46,122 +160,72 @@ public record S3Config(
      */
     public record Https(TlsSettings settings, int port) {}
 
-    /**
-     * Operator-tunable behavior.
-     *
-     * @param signedHost the host name that clients use in signatures, for proxies that do not forward it; empty if
-     *     unset
-     * @param allowedOrigins origins allowed to access buckets that have no CORS rules; may contain {@code *}
-     * @param deletesFullBuckets whether DeleteBucket also deletes the objects, unless they are locked
-     * @param createsBuckets whether an administrator's upload creates a missing bucket
-     * @param encryptsData whether all data is encrypted before it is sent to volume servers, even if the filer does not
-     *     require it
-     * @param fileMode the permissions of new objects when accessed as files
-     * @param iam the IAM and STS operations to expose
-     * @param proxies the proxies whose forwarding headers are trusted
-     * @param lifecycleDay the length of a day for lifecycle rules, in whole seconds; can be shortened to test rules
-     */
-    public record Options(
-            String signedHost,
-            List<String> allowedOrigins,
-            boolean deletesFullBuckets,
-            boolean createsBuckets,
-            boolean encryptsData,
-            int fileMode,
-            Duration lifecycleDay,
-            Transfers transfers,
-            IamApi.Access iam,
-            TrustedProxies proxies) {
-        public static final Options DEFAULT = new Options(
-                "", List.of(), false, false, false, FileModeTree.DEFAULT_MODE, LifecycleRun.DAY, Transfers.UNLIMITED);
-
-        public Options {
-            allowedOrigins = List.copyOf(allowedOrigins);
-        }
-
-        /** Creates options with the full IAM API enabled. */
-        public Options(
-                String signedHost,
-                List<String> allowedOrigins,
-                boolean deletesFullBuckets,
-                boolean createsBuckets,
-                boolean encryptsData,
-                int fileMode,
-                Duration lifecycleDay,
-                Transfers transfers) {
-            this(
-                    signedHost,
-                    allowedOrigins,
-                    deletesFullBuckets,
-                    createsBuckets,
-                    encryptsData,
-                    fileMode,
-                    lifecycleDay,
-                    transfers,
-                    IamApi.Access.CHANGES,
-                    TrustedProxies.of(""));
-        }
+    private S3Config(ServerSettings server, Settings settings) {
+        super(server, settings, S3Config::new);
     }
 
-    /**
-     * Connection limits.
-     *
-     * @param uploadBytes the maximum total bytes of in-flight uploads; 0 for no limit
-     * @param uploads the maximum number of in-flight uploads; 0 for no limit
-     * @param idle the timeout after which an idle connection is closed
-     * @param keepAliveInterval the maximum time between bytes sent to a client during a copy or multipart completion;
-     *     the first byte may take twice as long
-     */
-    public record Transfers(long uploadBytes, int uploads, Duration idle, Duration keepAliveInterval) {
-        public static final Transfers UNLIMITED = new Transfers(0, 0, Duration.ofMinutes(2));
-
-        public Transfers(long uploadBytes, int uploads, Duration idle) {
-            this(uploadBytes, uploads, idle, Duration.ofSeconds(10));
-        }
-    }
-
-    public S3Config {
-        buckets = List.copyOf(buckets);
-    }
-
+    /** Creates the default settings with the given {@link #IDENTITIES}. */
     public S3Config(ServerSettings server, Identities identities) {
-        this(
-                server,
-                identities,
-                BucketHosts.NONE,
-                Optional.empty(),
-                KeySource.FILER,
-                List.of(),
-                Optional.empty(),
-                EventTargets.NONE,
-                Options.DEFAULT);
+        this(server, TABLE.defaults().with(IDENTITIES, identities));
     }
 
-    public S3Config withHosts(BucketHosts changed) {
-        return new S3Config(server, identities, changed, https, encryption, buckets, audit, events, options);
+    /** Returns the flags that the settings are read from. */
+    public static List<Flag> flags() {
+        return TABLE.flags();
     }
 
-    public S3Config withHttps(Optional<Https> changed) {
-        return new S3Config(server, identities, hosts, changed, encryption, buckets, audit, events, options);
+    private static Optional<Https> https(SettingSource source) throws ConfigurationException {
+        int port = source.optionalPort("port.https").orElse(0);
+        if (source.text("key.file").isEmpty() && source.text("cert.file").isEmpty()) {
+            if (port == 0) return Optional.empty();
+            throw source.invalid(
+                    "port.https", "requires " + source.name("key.file") + " and " + source.name("cert.file"));
+        }
+        if (port == source.port("port")) {
+            throw source.invalid(
+                    "port.https",
+                    "and " + source.name("port") + " are both " + port
+                            + "; omit the former to use TLS on a single port");
+        }
+        Map<String, String> files = new HashMap<>();
+        files.put(Configuration.variable("https.s3.cert"), source.text("cert.file"));
+        files.put(Configuration.variable("https.s3.key"), source.text("key.file"));
+        if (source.isOn("tlsVerifyClientCert")) {
+            if (source.text("cacert.file").isEmpty())
+                throw source.invalid("tlsVerifyClientCert", "requires " + source.name("cacert.file"));
+            files.put(Configuration.variable("https.s3.ca"), source.text("cacert.file"));
+        }
+        return Optional.of(new Https(new TlsSettings(Configuration.of(files), source.files()), port));
     }
 
-    public S3Config withEncryption(KeySource changed) {
-        return new S3Config(server, identities, hosts, https, changed, buckets, audit, events, options);
+    /** Returns a URL's host in the form used in request signatures, without the scheme's default port. */
+    private static String signedHost(SettingSource source, String flag) {
+        String url = source.textOrVariable(flag, "S3_EXTERNAL_URL");
+        if (url.isEmpty()) return "";
+        URI parsed = source.blaming(flag, () -> URI.create(url));
+        if (parsed.getHost() == null)
+            throw source.invalid(flag, "must be a URL such as https://s3.example.com, got " + url);
+        int defaultPort = "https".equals(parsed.getScheme()) ? 443 : 80;
+        return parsed.getHost()
+                + (parsed.getPort() < 0 || parsed.getPort() == defaultPort ? "" : ":" + parsed.getPort());
     }
 
-    public S3Config withBuckets(List<String> changed) {
-        return new S3Config(server, identities, hosts, https, encryption, changed, audit, events, options);
+    private static IamApi.Access iam(SettingSource source) {
+        if (!source.isOn("iam")) return IamApi.Access.NONE;
+        return source.isOn("iam.readOnly") ? IamApi.Access.READS : IamApi.Access.CHANGES;
     }
 
-    public S3Config withAudit(Optional<AuditSettings> changed) {
-        return new S3Config(server, identities, hosts, https, encryption, buckets, changed, events, options);
+    private static int fileMode(SettingSource source, String flag) {
+        String mode = source.text(flag);
+        if (mode.isEmpty()) return FileModeTree.DEFAULT_MODE;
+        if (mode.matches("0*[0-7]{1,3}")) return Integer.parseInt(mode, OCTAL);
+        throw source.invalid(flag, "must be an octal file mode such as 0644, got " + mode);
     }
 
-    public S3Config withEvents(EventTargets changed) {
-        return new S3Config(server, identities, hosts, https, encryption, buckets, audit, changed, options);
-    }
-
-    public S3Config withOptions(Options changed) {
-        return new S3Config(server, identities, hosts, https, encryption, buckets, audit, events, changed);
+    private static Duration lifecycleDay(SettingSource source, String flag) {
+        Duration day = source.duration(flag);
+        if (day.compareTo(MIN_LIFECYCLE_DAY) >= 0 && day.compareTo(LifecycleRun.DAY) <= 0)
+            return day.truncatedTo(ChronoUnit.SECONDS);
+        throw source.invalid(flag, "must be between 10s and 24h");
     }
 }

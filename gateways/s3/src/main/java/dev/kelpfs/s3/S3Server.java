@@ -127,10 +127,10 @@ public final class S3Server implements AutoCloseable {
      * @throws IOException if a port cannot be bound or the identities cannot be read
      */
     public static S3Server start(S3Config config, LocalFiles files, ServerEnvironment environment) throws IOException {
-        LocalFiles stored = config.options().encryptsData() ? files.withEncryption() : files;
+        LocalFiles stored = config.get(S3Config.ENCRYPTS_DATA) ? files.withEncryption() : files;
         FileTree tree = wrap(new LocalFileTree(stored), config);
         StoredIdentities identities =
-                StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());
+                StoredIdentities.open(tree, config.get(S3Config.IDENTITIES), environment.clock(), environment.random());
         return new S3Server(
                 Server.start("S3 gateway", config.server(), environment, server -> {
                     BucketSizes.register(
@@ -155,14 +155,14 @@ public final class S3Server implements AutoCloseable {
         // Set later to break a cycle: the token key comes from the server, which needs the file tree first.
         AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
         RemoteFileTree remote = RemoteFileTree.connect(
-                config.options().encryptsData() ? options.withEncryptedData() : options,
+                config.get(S3Config.ENCRYPTS_DATA) ? options.withEncryptedData() : options,
                 id -> requireNonNull(keys.get())
                         .map(key -> key.sign(id.toString()))
                         .orElse(""));
         FileTree tree = wrap(remote, config);
         try {
-            StoredIdentities identities =
-                    StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());
+            StoredIdentities identities = StoredIdentities.open(
+                    tree, config.get(S3Config.IDENTITIES), environment.clock(), environment.random());
             return new S3Server(
                     Server.start("S3 gateway", config.server(), environment, server -> {
                         keys.set(Optional.of(server.access().volumeReads()));
@@ -196,7 +196,7 @@ public final class S3Server implements AutoCloseable {
 
     private static FileTree wrap(FileTree files, S3Config config) {
         FileTree own = new S3FileTree(files);
-        int mode = config.options().fileMode();
+        int mode = config.get(S3Config.FILE_MODE);
         FileTree cached = new BucketCacheTree(mode == FileModeTree.DEFAULT_MODE ? own : new FileModeTree(own, mode));
         return new QuotaFileTree(new OriginFileTree(cached));
     }
@@ -220,23 +220,27 @@ public final class S3Server implements AutoCloseable {
         Authenticator authenticator = new Authenticator(
                 new CurrentKeys(identities),
                 server.environment().clock(),
-                new SignedTargets(config.options().signedHost(), config.hosts(), name -> isBucket(tree, name)));
-        Optional<KeyManagement> keys = config.encryption()
+                new SignedTargets(
+                        config.get(S3Config.SIGNED_HOST), config.get(S3Config.HOSTS), name -> isBucket(tree, name)));
+        Optional<KeyManagement> keys = config.get(S3Config.ENCRYPTION)
                 .service()
                 .map(service -> server.addComponent(
                         KeyManagement.start(service, server.environment().ticker())));
         Encryption encryption = new Encryption(
                 files,
-                config.encryption(),
+                config.get(S3Config.ENCRYPTION),
                 keys,
                 server.environment().clock(),
                 server.environment().random());
         Authorizer access = new Authorizer(
-                tree, server.environment().clock(), request -> isSecure(request, config.https()), identities);
+                tree,
+                server.environment().clock(),
+                request -> isSecure(request, config.get(S3Config.HTTPS)),
+                identities);
         BucketSettings settings = new BucketSettings(tree);
         Topics topics = new Topics(files, identities, server.environment().clock());
         RequestLimits limits = RequestLimits.open(files);
-        Optional<AuditLog> audit = config.audit()
+        Optional<AuditLog> audit = config.get(S3Config.AUDIT)
                 .map(auditSettings -> server.addComponent(AuditTargets.start(
                         auditSettings,
                         server.environment().disk(),
@@ -258,17 +262,14 @@ public final class S3Server implements AutoCloseable {
                         accessLogs,
                         server.addComponent(RejectedRequests.start(
                                 files, server.environment().clock()))));
-        CorsHandlers cors = new CorsHandlers(settings, config.options().allowedOrigins());
+        CorsHandlers cors = new CorsHandlers(settings, config.get(S3Config.ALLOWED_ORIGINS));
         server.addComponent(LifecycleRun.start(
-                tree,
-                server.environment().clock(),
-                server.environment().ticker(),
-                config.options().lifecycleDay()));
+                tree, server.environment().clock(), server.environment().ticker(), config.get(S3Config.LIFECYCLE_DAY)));
         BucketHandlers buckets = new BucketHandlers(
-                tree, identities, server.environment().clock(), config.options().deletesFullBuckets());
+                tree, identities, server.environment().clock(), config.get(S3Config.DELETES_FULL_BUCKETS));
         Map<S3Operation, S3Handler> handlers =
                 new EnumMap<>(objectHandlers(tree, identities, buckets, access, encryption, server.environment()));
-        handlers.putAll(settingHandlers(tree, settings, cors, identities, topics, config.events()));
+        handlers.putAll(settingHandlers(tree, settings, cors, identities, topics, config.get(S3Config.EVENTS)));
         handlers.putAll(versionHandlers(tree, settings, server.environment()));
         handlers.putAll(fixedSettingHandlers(new FixedSettings(settings)));
         handlers.putAll(new EncryptionHandlers(settings, encryption).all());
@@ -276,36 +277,37 @@ public final class S3Server implements AutoCloseable {
                 new NotificationStreams(settings, files, server.environment().ticker());
         handlers.put(S3Operation.LISTEN_BUCKET_NOTIFICATION, streams::listen);
         S3Gateway.Services services = new S3Gateway.Services(
-                config.hosts(),
+                config.get(S3Config.HOSTS),
                 limits,
-                new UploadLimits(config.options().transfers()),
+                new UploadLimits(config),
                 new LongRunningRequests(
-                        config.options().transfers().keepAliveInterval(),
-                        new S3Errors(server.requestIds(), config.hosts())),
+                        config.get(S3Config.KEEP_ALIVE_INTERVAL),
+                        new S3Errors(server.requestIds(), config.get(S3Config.HOSTS))),
                 server.requestIds(),
                 monitor,
-                config.options().createsBuckets() ? buckets::createIfMissing : (bucket, owner) -> {},
+                config.get(S3Config.CREATES_BUCKETS) ? buckets::createIfMissing : (bucket, owner) -> {},
                 tree,
                 iamCalls(config, files, identities, authenticator, access, topics, server.environment()));
         server.addComponent(identities
                 .keyUsage()
                 .startFlushing(server.address().http(), server.environment().ticker()));
         S3Gateway gateway = new S3Gateway(identities, services, authenticator, access, cors, handlers);
-        Optional<SmallRequests.InProcessStorage> memory = localFiles.flatMap(local ->
-                local.local().map(volumes -> new SmallRequests.InProcessStorage(local, volumes, config.hosts(), tree)));
-        BlockingHandler all = new MinioPaths(tree, config.hosts(), request -> ready(files, readiness), gateway);
-        Routes.Builder routes = Routes.builder()
-                .fallback(new SmallRequests(all, limits, config.options().proxies(), memory));
+        Optional<SmallRequests.InProcessStorage> memory = localFiles.flatMap(local -> local.local()
+                .map(volumes -> new SmallRequests.InProcessStorage(local, volumes, config.get(S3Config.HOSTS), tree)));
+        BlockingHandler all =
+                new MinioPaths(tree, config.get(S3Config.HOSTS), request -> ready(files, readiness), gateway);
+        Routes.Builder routes =
+                Routes.builder().fallback(new SmallRequests(all, limits, config.get(S3Config.PROXIES), memory));
         HEALTH.forEach(path -> routes.get(path, exchange -> exchange.respond(Response.of(200))));
         routes.get("/readyz", EventLoopHandler.blocking(request -> ready(files, readiness)));
-        for (String bucket : config.buckets()) buckets.createIfMissing(bucket);
+        for (String bucket : config.get(S3Config.BUCKETS)) buckets.createIfMissing(bucket);
         listen(server, config, new RequestObserver(server.requestIds(), limits, accessLogs), routes.build());
         // Added last so that the notification streams close before the listeners, which wait for open responses.
         server.addComponent(streams);
         // Must follow listen(), which determines the server's address.
         server.addComponent(Deliveries.start(
                 files,
-                config.events(),
+                config.get(S3Config.EVENTS),
                 server.address().http(),
                 server.environment().ticker()));
     }
@@ -338,7 +340,7 @@ public final class S3Server implements AutoCloseable {
             Authorizer access,
             Topics topics,
             ServerEnvironment environment) {
-        IamApi.Access iamAccess = config.options().iam();
+        IamApi.Access iamAccess = config.get(S3Config.IAM);
         if (iamAccess == IamApi.Access.NONE) return Optional.empty();
         IamApi api = new IamApi(
                 files,
@@ -361,11 +363,10 @@ public final class S3Server implements AutoCloseable {
 
     private static void listen(ServerBuilder server, S3Config config, RequestObserver observer, Routes routes)
             throws IOException {
-        Optional<S3Config.Https> https = config.https();
-        HttpTimeouts timeouts =
-                HttpTimeouts.defaults().withIdle(config.options().transfers().idle());
+        Optional<S3Config.Https> https = config.get(S3Config.HTTPS);
+        HttpTimeouts timeouts = HttpTimeouts.defaults().withIdle(config.get(S3Config.IDLE_TIMEOUT));
         UnaryOperator<HttpServerOptions> common = options -> options.withTimeouts(timeouts)
-                .withErrors(new S3Errors(server.requestIds(), config.hosts()))
+                .withErrors(new S3Errors(server.requestIds(), config.get(S3Config.HOSTS)))
                 .withObserver(observer)
                 // Allow all origins: mutations require a signature, so they are not vulnerable to CSRF.
                 .withAllowedOrigins(origin -> true);

@@ -17,8 +17,12 @@ final class UploadLimits {
 
     private final InFlightLimiter uploads;
 
-    UploadLimits(S3Config.Transfers limits) {
-        uploads = new InFlightLimiter(limits.uploadBytes(), limits.uploads(), MAX_WAIT, () -> {});
+    UploadLimits(S3Config config) {
+        uploads = new InFlightLimiter(
+                config.get(S3Config.CONCURRENT_UPLOAD_BYTES),
+                config.get(S3Config.CONCURRENT_UPLOADS),
+                MAX_WAIT,
+                () -> {});
     }
 
     /**

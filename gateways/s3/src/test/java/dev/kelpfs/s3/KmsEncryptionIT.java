@@ -85,7 +85,8 @@ class KmsEncryptionIT {
 
     private static S3Server keyedGateway() throws Exception {
         KeySource keys = KeySource.FILER.withService(Optional.of(settings()));
-        return cluster.startGateway(config -> new S3Config(config.server(), EncryptionIT.ANNA).withEncryption(keys));
+        return cluster.startGateway(
+                config -> new S3Config(config.server(), EncryptionIT.ANNA).with(S3Config.ENCRYPTION, keys));
     }
 
     @AfterAll

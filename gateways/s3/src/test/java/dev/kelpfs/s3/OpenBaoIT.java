@@ -114,9 +114,9 @@ class OpenBaoIT {
         try (S3Cluster cluster = S3Cluster.start(directory, Identities.NONE)) {
             KeySource keys = KeySource.FILER.withService(Optional.of(settings));
             S3Server gateway = cluster.startGateway(
-                    config -> new S3Config(config.server(), EncryptionIT.ANNA).withEncryption(keys));
+                    config -> new S3Config(config.server(), EncryptionIT.ANNA).with(S3Config.ENCRYPTION, keys));
             S3Server other = cluster.startGateway(
-                    config -> new S3Config(config.server(), EncryptionIT.ANNA).withEncryption(keys));
+                    config -> new S3Config(config.server(), EncryptionIT.ANNA).with(S3Config.ENCRYPTION, keys));
             try (S3Client client = EncryptionIT.client(gateway, 1);
                     S3Client reader = EncryptionIT.client(other, 1)) {
                 client.createBucket(request -> request.bucket("bills"));

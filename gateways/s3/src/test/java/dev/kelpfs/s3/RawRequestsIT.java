@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.identity.Identities;
-import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
@@ -21,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
@@ -45,9 +45,11 @@ class RawRequestsIT {
 
     @BeforeAll
     static void start(TestDirectory directory) throws Exception {
-        S3Config.Transfers limits = new S3Config.Transfers(1 << 20, 2, S3Config.Transfers.UNLIMITED.idle());
-        S3Config.Options options = new S3Config.Options(
-                "", List.of("https://a.example"), false, true, true, 0660, LifecycleRun.DAY, limits);
+        UnaryOperator<S3Config> options = config -> config.with(S3Config.ALLOWED_ORIGINS, List.of("https://a.example"))
+                .with(S3Config.CREATES_BUCKETS, true)
+                .with(S3Config.ENCRYPTS_DATA, true)
+                .with(S3Config.CONCURRENT_UPLOAD_BYTES, 1L << 20)
+                .with(S3Config.CONCURRENT_UPLOADS, 2);
         cluster = S3Cluster.start(directory, Identities.NONE, options);
         http = HttpClient.newHttpClient();
         assertThat(send("PUT /raw", "")).isEqualTo("200");

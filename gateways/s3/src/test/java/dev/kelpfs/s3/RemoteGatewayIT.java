@@ -9,7 +9,6 @@ import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.Identities;
-import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.s3.limit.QuotaFileTree;
 import dev.kelpfs.s3.monitoring.AuditSettings;
 import dev.kelpfs.s3.protocol.BucketHosts;
@@ -79,7 +78,7 @@ class RemoteGatewayIT {
         cluster = S3Cluster.start(directory, Identities.NONE);
         write("/etc/iam/identities", "anna.json", """
                 {"name": "anna", "credentials": [{"access_key": "ANNA", "secret_key": "secret"}], "actions": ["Admin"]}""");
-        gateway = cluster.startGateway(config -> config.withHosts(BucketHosts.of("s3.test")));
+        gateway = cluster.startGateway(config -> config.with(S3Config.HOSTS, BucketHosts.of("s3.test")));
         local = client(cluster.url(), "ANNA", "secret");
         remote = client(url(), "ANNA", "secret");
         http = HttpClient.newHttpClient();
@@ -182,10 +181,10 @@ class RemoteGatewayIT {
     /** Starting the response before the operation finishes keeps the connection alive; the document is unchanged. */
     @Test
     void sdkHandlesEarlyResponses() throws Exception {
-        S3Config.Transfers impatient = new S3Config.Transfers(0, 0, Duration.ofSeconds(60), Duration.ofMillis(1));
-        S3Config.Options options =
-                new S3Config.Options("", List.of(), false, false, true, 0644, LifecycleRun.DAY, impatient);
-        S3Server early = cluster.startGateway(config -> config.withOptions(options));
+        S3Server early = cluster.startGateway(config -> config.with(S3Config.ENCRYPTS_DATA, true)
+                .with(S3Config.FILE_MODE, 0644)
+                .with(S3Config.IDLE_TIMEOUT, Duration.ofSeconds(60))
+                .with(S3Config.KEEP_ALIVE_INTERVAL, Duration.ofMillis(1)));
         try (S3Client client =
                 client(URI.create("http://127.0.0.1:" + early.server().address().httpPort()), "ANNA", "secret")) {
             client.createBucket(request -> request.bucket("early"));
@@ -566,7 +565,7 @@ class RemoteGatewayIT {
         ReceivedEvents events = new ReceivedEvents("shared");
         String target = events.define(cluster.files(), "queue");
         local.createBucket(request -> request.bucket("handed-over"));
-        S3Server first = cluster.startGateway(config -> config.withEvents(events));
+        S3Server first = cluster.startGateway(config -> config.with(S3Config.EVENTS, events));
         try (S3Client client =
                 client(URI.create("http://127.0.0.1:" + first.server().address().httpPort()), "ANNA", "secret")) {
             client.putBucketNotificationConfiguration(request -> request.bucket("handed-over")
@@ -577,7 +576,7 @@ class RemoteGatewayIT {
         }
         local.putObject(request -> request.bucket("handed-over").key("0"), RequestBody.fromString("x"));
         events.awaitNames("queue", "handed-over/0", 1);
-        cluster.startGateway(config -> config.withEvents(events));
+        cluster.startGateway(config -> config.with(S3Config.EVENTS, events));
         events.setOffline("queue", true);
         for (int i = 1; i <= 20; i++) {
             String key = String.valueOf(i % 3);
@@ -710,7 +709,7 @@ class RemoteGatewayIT {
     void auditsEveryRequest(TestDirectory directory) throws Exception {
         Path audit = directory.resolve("audit.log");
         S3Server logged = cluster.startGateway(
-                config -> config.withAudit(Optional.of(new AuditSettings(audit.toString(), "", 0, ""))));
+                config -> config.with(S3Config.AUDIT, Optional.of(new AuditSettings(audit.toString(), "", 0, ""))));
         URI target = URI.create("http://127.0.0.1:" + logged.server().address().httpPort() + "/nobody/knows");
         HttpResponse<String> rejected = http.send(
                 HttpRequest.newBuilder(target).PUT(BodyPublishers.ofString("x")).build(), BodyHandlers.ofString());

@@ -11,6 +11,7 @@ import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.LocalFileTree;
 import dev.kelpfs.identity.Identities;
+import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.growth.GrowthSettings;
 import dev.kelpfs.testkit.TestDirectory;
 import java.io.IOException;
@@ -30,24 +31,26 @@ final class S3Cluster implements AutoCloseable {
     private final S3Server gateway;
     private final ReceivedEvents events = new ReceivedEvents("test");
 
-    private S3Cluster(TestDirectory directory, Identities identities, S3Config.Options options) throws IOException {
+    private S3Cluster(TestDirectory directory, Identities identities, UnaryOperator<S3Config> options)
+            throws IOException {
         cluster = new ClusterBuilder(runtime::environment)
-                .add(ClusterBuilder.master(directory.resolve("master"), config -> config.withGrowth(ONE_VOLUME)))
+                .add(ClusterBuilder.master(
+                        directory.resolve("master"), config -> config.with(MasterConfig.GROWTH, ONE_VOLUME)))
                 .add(ClusterBuilder.volumeServer(
                         Files.createDirectory(directory.resolve("data")), config -> config.withMaxVolumes(5000)))
                 .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
                 .start();
         files = new LocalFileTree(cluster.files());
-        S3Config config = new S3Config(LOOPBACK, identities).withEvents(events).withOptions(options);
+        S3Config config = options.apply(new S3Config(LOOPBACK, identities).with(S3Config.EVENTS, events));
         gateway = S3Server.start(config, cluster.files(), runtime.environment());
         cluster.add(_ -> gateway.server(), runtime::environment);
     }
 
     static S3Cluster start(TestDirectory directory, Identities identities) throws IOException {
-        return start(directory, identities, S3Config.Options.DEFAULT);
+        return start(directory, identities, identity());
     }
 
-    static S3Cluster start(TestDirectory directory, Identities identities, S3Config.Options options)
+    static S3Cluster start(TestDirectory directory, Identities identities, UnaryOperator<S3Config> options)
             throws IOException {
         return new S3Cluster(directory, identities, options);
     }

@@ -1,12 +1,12 @@
 package dev.kelpfs.s3;
 
 import dev.kelpfs.identity.Identities;
-import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.exchanges.ExchangeReplay.Endpoint;
 import dev.kelpfs.testkit.exchanges.RecordedExchanges;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,8 +46,7 @@ class S3ExchangesIT {
     @BeforeAll
     static void start() throws IOException {
         directory = TestDirectory.create("s3-exchanges");
-        S3Config.Options options = new S3Config.Options(
-                "", List.of(), true, false, false, 0660, LifecycleRun.DAY, S3Config.Transfers.UNLIMITED);
+        UnaryOperator<S3Config> options = config -> config.with(S3Config.DELETES_FULL_BUCKETS, true);
         cluster = S3Cluster.start(directory, Identities.NONE, options);
         EXCHANGES.add("s3", Endpoint.ofHttp(cluster.url().getAuthority()));
         EXCHANGES.add("filer", Endpoint.ofHttp(cluster.filer()));

@@ -97,10 +97,10 @@ public final class SftpServer {
     private static void wire(ServerBuilder server, SftpConfig config, FileTree files) throws IOException {
         JdkKeys.register();
         ServerEnvironment environment = server.environment();
-        StoredIdentities identities =
-                StoredIdentities.open(files, config.identities(), environment.clock(), environment.random());
-        SftpUsers users =
-                SftpUsers.open(config.users(), identities, new FileAccess(files, identities, environment.clock()));
+        StoredIdentities identities = StoredIdentities.open(
+                files, config.get(SftpConfig.IDENTITIES), environment.clock(), environment.random());
+        SftpUsers users = SftpUsers.open(
+                config.get(SftpConfig.USERS), identities, new FileAccess(files, identities, environment.clock()));
         server.onReload(users::reload);
         SshServer ssh = SshServer.setUpDefaultServer();
         // Added before the SSH server so that it closes after the sessions and waits for interrupted uploads to be
@@ -112,7 +112,7 @@ public final class SftpServer {
         // Limit channels and handles, since each channel uses its own threads and memory.
         CoreModuleProperties.MAX_CONCURRENT_CHANNELS.set(ssh, MAX_CHANNELS);
         SftpModuleProperties.MAX_OPEN_HANDLES_PER_SESSION.set(ssh, MAX_OPEN_FILES);
-        authenticate(ssh, config.logins(), Authentication.of(users, config.authorities()));
+        authenticate(ssh, config, Authentication.of(users, config.get(SftpConfig.AUTHORITIES)));
         ssh.setSubsystemFactories(List.of(TreeSubsystem.factory()));
         ssh.setCommandFactory(new ScpCommandFactory.Builder()
                 .withFileOpener(new AtomicScpFileOpener())
@@ -136,26 +136,29 @@ public final class SftpServer {
 
     private static List<KeyPair> hostKeys(SftpConfig config, FileTree files, ServerEnvironment environment)
             throws IOException {
-        if (config.hostKeys().isEmpty()) return HostKeys.stored(files, environment.clock());
+        if (config.get(SftpConfig.HOST_KEYS).isEmpty()) return HostKeys.stored(files, environment.clock());
         List<KeyPair> keys = new ArrayList<>();
-        for (SftpConfig.HostKeyFile file : config.hostKeys()) keys.addAll(HostKeys.parse(file.name(), file.text()));
+        for (SftpConfig.HostKeyFile file : config.get(SftpConfig.HOST_KEYS))
+            keys.addAll(HostKeys.parse(file.name(), file.text()));
         return keys;
     }
 
-    private static void authenticate(SshServer ssh, SftpConfig.Logins logins, Authentication authentication) {
+    private static void authenticate(SshServer ssh, SftpConfig config, Authentication authentication) {
         List<UserAuthFactory> methods = new ArrayList<>();
-        if (logins.methods().contains("publickey")) methods.add(UserAuthPublicKeyFactory.INSTANCE);
-        if (logins.methods().contains("password")) methods.add(UserAuthPasswordFactory.INSTANCE);
+        if (config.get(SftpConfig.LOGIN_METHODS).contains("publickey")) methods.add(UserAuthPublicKeyFactory.INSTANCE);
+        if (config.get(SftpConfig.LOGIN_METHODS).contains("password")) methods.add(UserAuthPasswordFactory.INSTANCE);
         ssh.setUserAuthFactories(methods);
         ssh.setPasswordAuthenticator(authentication::byPassword);
         ssh.setPublickeyAuthenticator(authentication::byKey);
-        CoreModuleProperties.MAX_AUTH_REQUESTS.set(ssh, logins.attempts());
-        CoreModuleProperties.AUTH_TIMEOUT.set(ssh, logins.time());
+        CoreModuleProperties.MAX_AUTH_REQUESTS.set(ssh, config.get(SftpConfig.LOGIN_ATTEMPTS));
+        CoreModuleProperties.AUTH_TIMEOUT.set(ssh, config.get(SftpConfig.LOGIN_TIMEOUT));
         // Disable the idle timeout, since a mounted directory may be idle for days. Keep-alives detect broken
         // connections.
         CoreModuleProperties.IDLE_TIMEOUT.set(ssh, Duration.ZERO);
-        if (logins.aliveInterval().isPositive()) ssh.setSessionHeartbeat(HeartbeatType.IGNORE, logins.aliveInterval());
-        if (!logins.banner().isEmpty()) CoreModuleProperties.WELCOME_BANNER.set(ssh, logins.banner());
+        if (config.get(SftpConfig.ALIVE_INTERVAL).isPositive())
+            ssh.setSessionHeartbeat(HeartbeatType.IGNORE, config.get(SftpConfig.ALIVE_INTERVAL));
+        if (!config.get(SftpConfig.BANNER).isEmpty())
+            CoreModuleProperties.WELCOME_BANNER.set(ssh, config.get(SftpConfig.BANNER));
         CoreModuleProperties.SERVER_IDENTIFICATION.set(ssh, "Kelp");
     }
 

@@ -34,13 +34,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
@@ -84,14 +82,8 @@ class SftpServerIT {
                 [{"Username": "alice", "Password": "%s", "PublicKeys": ["%s"], "HomeDir": "/home/a", "Uid": 1001, "Gid": 1002},
                  {"Username": "uploader", "Password": "%s", "HomeDir": "/inbox", "Permissions": {"/inbox": ["write", "list"]}}]
                 """.formatted(PASSWORD, PublicKeyEntry.toString(pair.getPublic()), PASSWORD);
-        SftpConfig config = new SftpConfig(
-                LOOPBACK,
-                Identities.NONE,
-                () -> UsersFile.parse(users),
-                List.of(),
-                List.of(),
-                new SftpConfig.Logins(
-                        Set.of("password", "publickey"), 6, "", Duration.ofMinutes(2), Duration.ofSeconds(5)));
+        SftpConfig config =
+                new SftpConfig(LOOPBACK, Identities.NONE).with(SftpConfig.USERS, () -> UsersFile.parse(users));
         runtime = new ClusterRuntime(RealDisk.create());
         cluster = new ClusterBuilder(runtime::environment)
                 .add(ClusterBuilder.master(directory.resolve("master"), identity()))

@@ -45,8 +45,8 @@ public final class WebDavServer {
     public static Server start(WebDavConfig config, LocalFiles files, ServerEnvironment environment)
             throws IOException {
         FileTree tree = new LocalFileTree(files);
-        StoredIdentities identities =
-                StoredIdentities.open(tree, config.identities(), environment.clock(), environment.random());
+        StoredIdentities identities = StoredIdentities.open(
+                tree, config.get(WebDavConfig.IDENTITIES), environment.clock(), environment.random());
         return Server.start(KIND, config.server(), environment, server -> wire(server, config, tree, identities));
     }
 
@@ -69,8 +69,8 @@ public final class WebDavServer {
                         .map(key -> key.sign(id.toString()))
                         .orElse(""));
         try {
-            StoredIdentities identities =
-                    StoredIdentities.open(remote, config.identities(), environment.clock(), environment.random());
+            StoredIdentities identities = StoredIdentities.open(
+                    remote, config.get(WebDavConfig.IDENTITIES), environment.clock(), environment.random());
             return Server.start(KIND, config.server(), environment, server -> {
                 keys.set(Optional.of(server.access().volumeReads()));
                 server.onReload(() -> calls.rotateTo(server.access().clusterKey()));
@@ -88,20 +88,24 @@ public final class WebDavServer {
         ServerEnvironment environment = server.environment();
         DavTree tree = new DavTree(
                 files,
-                new UrlPaths(config.root()),
+                new UrlPaths(config.get(WebDavConfig.ROOT)),
                 new FileAccess(files, identities, environment.clock()),
                 new StoredLocks(files, environment.clock()),
                 environment.clock());
         ensureRoot(tree);
         Reads reads = new Reads(tree, new RangeResponses(RangeRules.STANDARD, environment.random()));
-        PutRequests uploads = new PutRequests(tree, config.storage());
+        PutRequests uploads = new PutRequests(tree, config.get(WebDavConfig.STORAGE));
         Directories directories = new Directories(tree);
         Transfers transfers = new Transfers(tree, uploads, environment.random());
         Properties properties = new Properties(tree);
         LockRequests locks = new LockRequests(tree, environment.random());
         DavHandler handler = new DavHandler(
                 tree,
-                new Logins(identities, config.https().isPresent(), config.acceptsPlainLogins(), config.proxies()),
+                new Logins(
+                        identities,
+                        config.get(WebDavConfig.HTTPS).isPresent(),
+                        config.get(WebDavConfig.ACCEPTS_PLAIN_LOGINS),
+                        config.get(WebDavConfig.PROXIES)),
                 Map.ofEntries(
                         Map.entry("GET", reads::get),
                         Map.entry("HEAD", reads::get),
@@ -114,10 +118,10 @@ public final class WebDavServer {
                         Map.entry("PROPPATCH", properties::change),
                         Map.entry("LOCK", locks::lock),
                         Map.entry("UNLOCK", locks::unlock)));
-        Optional<Tls> tls = config.https().isEmpty()
+        Optional<Tls> tls = config.get(WebDavConfig.HTTPS).isEmpty()
                 ? Optional.empty()
                 : server.addComponent(CertificateRefresh.start(
-                                config.https().get(),
+                                config.get(WebDavConfig.HTTPS).get(),
                                 "webdav",
                                 server.environment().ticker()))
                         .server();

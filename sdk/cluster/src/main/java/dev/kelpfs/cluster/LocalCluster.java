@@ -11,6 +11,7 @@ import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
+import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.growth.GrowthSettings;
 import dev.kelpfs.s3.S3Config;
 import dev.kelpfs.s3.S3Server;
@@ -47,17 +48,17 @@ final class LocalCluster implements AutoCloseable {
     LocalCluster(ClusterRuntime runtime, Path directory, List<String> buckets, AccessKey key) throws IOException {
         this.disk = new FillableDisk(runtime.disk());
         this.key = key;
-        S3Config s3 =
-                new S3Config(LOOPBACK, Identities.NONE.with(key, Identity.administrator("test"))).withBuckets(buckets);
+        S3Config s3 = new S3Config(LOOPBACK, Identities.NONE.with(key, Identity.administrator("test")))
+                .with(S3Config.BUCKETS, buckets);
         this.cluster = new ClusterBuilder(runtime::environment)
-                .add(ClusterBuilder.master(directory, config -> config.withGrowth(ONE_VOLUME)))
+                .add(ClusterBuilder.master(directory, config -> config.with(MasterConfig.GROWTH, ONE_VOLUME)))
                 .add(
                         ClusterBuilder.volumeServer(directory, config -> config.withMaxVolumes(MAX_VOLUMES)),
                         () -> runtime.environment(disk))
                 .add(ClusterBuilder.filer(
                         directory,
-                        config -> FilerConfig.inMemory(config.server(), config.masters())
-                                .withDurability(Durability.RELAXED)))
+                        config -> FilerConfig.inMemory(config.server(), config.get(FilerConfig.MASTERS))
+                                .with(FilerConfig.DURABILITY, Durability.RELAXED)))
                 .add(context -> S3Server.start(s3, context.files(), context.environment())
                         .server())
                 .start();

@@ -27,16 +27,18 @@ class ModuleDependenciesTest {
             Map.entry("content", Set.of("core", "http")),
             Map.entry("image", Set.of("http", "content")),
             Map.entry("rpc", Set.of("core")),
-            Map.entry("serving", Set.of("core", "disk", "http", "rpc")),
+            Map.entry("serving", Set.of("flags", "core", "disk", "http", "rpc")),
             Map.entry("client", Set.of("core", "wire", "rpc")),
             Map.entry("repair", Set.of("core", "wire", "rpc", "storage")),
             Map.entry("consensus", Set.of("core", "wire", "disk", "rpc")),
             Map.entry(
                     "master",
-                    Set.of("core", "wire", "disk", "http", "rpc", "serving", "client", "repair", "consensus")),
+                    Set.of("flags", "core", "wire", "disk", "http", "rpc", "serving", "client", "repair", "consensus")),
             Map.entry(
                     "volume",
-                    Set.of("core", "wire", "disk", "storage", "http", "content", "image", "rpc", "serving", "client")),
+                    Set.of(
+                            "flags", "core", "wire", "disk", "storage", "http", "content", "image", "rpc", "serving",
+                            "client")),
             Map.entry("entry", Set.of("core", "wire")),
             Map.entry("chunks", Set.of("core", "wire", "rpc", "client", "entry")),
             Map.entry("filerclient", Set.of("core", "wire", "rpc", "client", "entry", "chunks")),
@@ -63,6 +65,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "filer",
                     Set.of(
+                            "flags",
                             "consensus",
                             "core",
                             "wire",
@@ -85,6 +88,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "s3",
                     Set.of(
+                            "flags",
                             "core",
                             "wire",
                             "disk",
@@ -102,6 +106,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "webdav",
                     Set.of(
+                            "flags",
                             "core",
                             "wire",
                             "http",
@@ -116,6 +121,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "sftp",
                     Set.of(
+                            "flags",
                             "core",
                             "wire",
                             "http",
@@ -144,6 +150,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "console",
                     Set.of(
+                            "flags",
                             "core",
                             "wire",
                             "disk",

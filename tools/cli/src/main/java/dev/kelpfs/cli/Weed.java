@@ -58,7 +58,7 @@ final class Weed {
             case ParseResult.Rejected(var lines) -> usage(lines, help.usage(command));
             case ParseResult.Parsed(var flags, var positionals) ->
                 positionals.isEmpty() || command.takesArguments()
-                        ? run(command, new Invocation(global, flags, positionals, context))
+                        ? run(command, new Invocation(command, global, flags, positionals, context))
                         : usage(List.of(unexpectedArguments(command, positionals)), help.usage(command));
         };
     }
@@ -73,21 +73,21 @@ final class Weed {
     }
 
     private ExitCode run(Command command, Invocation invocation) {
-        command.warmUp(context);
+        command.action().warmUp(context);
         try {
             Logging.start(LogSettings.of(invocation.global(), command.isQuiet()), context.err());
         } catch (IllegalArgumentException e) {
             return usage(List.of(String.valueOf(e.getMessage())), HelpText.globalFlags());
         }
         try {
-            ExitCode code = command.run(invocation);
+            ExitCode code = command.action().run(invocation);
             if (code == ExitCode.USAGE) return usage(List.of(), help.usage(command));
             if (!context.out().checkError()) return code;
             context.err().println("weed " + command.name() + ": failed to write to stdout; the output is incomplete");
             return code == ExitCode.OK ? ExitCode.FAILED : code;
         } catch (StartException failure) {
             Throwable stack = invocation.global().integer("v") > 0 ? failure : null;
-            LoggerFactory.getLogger(command.getClass()).error(Severity.FATAL_MARKER, failure.getMessage(), stack);
+            LoggerFactory.getLogger(Weed.class).error(Severity.FATAL_MARKER, failure.getMessage(), stack);
             return ExitCode.FATAL;
         }
     }

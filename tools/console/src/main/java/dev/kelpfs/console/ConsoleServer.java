@@ -132,13 +132,14 @@ public final class ConsoleServer {
 
     private static MasterRpc masters(
             ConsoleConfig config, RpcChannels channels, ServerEnvironment environment, Duration wait) {
-        return new MasterRpc(config.masters(), channels, environment.ticker(), Sleeper.sleeping(), wait);
+        return new MasterRpc(
+                config.get(ConsoleConfig.MASTERS), channels, environment.ticker(), Sleeper.sleeping(), wait);
     }
 
     private static ConsoleServer start(ConsoleConfig config, FileTree files, ServerEnvironment environment)
             throws IOException {
-        StoredIdentities identities =
-                StoredIdentities.open(files, config.identities(), environment.clock(), environment.random());
+        StoredIdentities identities = StoredIdentities.open(
+                files, config.get(ConsoleConfig.IDENTITIES), environment.clock(), environment.random());
         LoginLinks links = new LoginLinks(environment.clock(), environment.random());
         Server server = Server.start(
                 KIND, config.server(), environment, builder -> wire(builder, config, files, identities, links));
@@ -148,8 +149,8 @@ public final class ConsoleServer {
                 .administrator()
                 .map(AccessKey::id)
                 .map(links::add)
-                .map(token ->
-                        scheme + server.address().http() + config.options().urlPrefix() + "/login?link=" + token);
+                .map(token -> scheme + server.address().http() + config.get(ConsoleConfig.URL_PREFIX) + "/login?link="
+                        + token);
         return new ConsoleServer(server, link);
     }
 
@@ -164,7 +165,7 @@ public final class ConsoleServer {
         cluster.onChange((before, now) -> ClusterEvents.between(before, now).forEach(events::add));
         Jobs jobs = new Jobs(
                 server,
-                config.masters(),
+                config.get(ConsoleConfig.MASTERS),
                 job -> events.add(new Event(
                         environment.clock().instant(),
                         job.user(),
@@ -173,12 +174,12 @@ public final class ConsoleServer {
                         job.result().filter(Job.Result::isDone).isPresent() ? "done" : job.lastLine())));
         Measurements measurements = server.addComponent(Measurements.start(
                 environment,
-                config.directory().map(directory -> directory.resolve("console-history")),
+                config.get(ConsoleConfig.DIRECTORY).map(directory -> directory.resolve("console-history")),
                 new ClusterRequests(masters, server.channels(), cluster)::read,
                 cluster::measure));
         ServerDiscovery others = new ServerDiscovery(masters, environment.ticker());
-        UserStorage storage =
-                server.addComponent(new UserStorage(() -> config.gateway().get().or(others::gateway)));
+        UserStorage storage = server.addComponent(
+                new UserStorage(() -> config.get(ConsoleConfig.GATEWAY).get().or(others::gateway)));
         List<Page> pages = new ArrayList<>();
         pages.add(new OverviewPage(cluster, measurements.history()).page());
         pages.add(new ServersPage(cluster, masters).page());
@@ -194,7 +195,7 @@ public final class ConsoleServer {
                         storage, stats, (session, command) -> jobs.runAndWait(command, session.user()), permissions)
                 .all());
         pages.addAll(new ObjectList(storage, permissions).all());
-        pages.addAll(new ObjectPages(storage, config.publicGateway(), permissions).all());
+        pages.addAll(new ObjectPages(storage, config.get(ConsoleConfig.PUBLIC_GATEWAY), permissions).all());
         pages.addAll(new BrowserUploads(storage).all());
         ProviderTokens tokens = new ProviderTokens(WebDocuments.online(), environment.clock());
         IamApi iam = new IamApi(
@@ -202,11 +203,11 @@ public final class ConsoleServer {
                 identities,
                 environment.clock(),
                 environment.random(),
-                config.options().isReadOnly(),
+                config.get(ConsoleConfig.READ_ONLY),
                 S3Operation::kindOf,
                 tokens);
         ProviderLogins providers = new ProviderLogins(
-                config.options().providers(),
+                config.get(ConsoleConfig.PROVIDERS),
                 new AuthorizationCodeFlow(WebDocuments.online(), tokens),
                 iam,
                 identities,
@@ -219,8 +220,7 @@ public final class ConsoleServer {
                 environment.random(),
                 new LoginSessions.Settings(
                         port,
-                        config.options()
-                                .login()
+                        config.get(ConsoleConfig.LOGIN)
                                 .map(ConsoleConfig.Login::password)
                                 .orElse(""),
                         providers));
@@ -236,17 +236,15 @@ public final class ConsoleServer {
                 new ProviderPages(
                         providers,
                         environment.random(),
-                        new ProviderPages.ConsoleLocation(port, config.options().urlPrefix())),
+                        new ProviderPages.ConsoleLocation(port, config.get(ConsoleConfig.URL_PREFIX))),
                 links,
                 new LoginThrottle(environment.clock()),
                 new LoginPages.Administrator(
-                        config.options().login(), () -> identities.get().administrator()),
+                        config.get(ConsoleConfig.LOGIN), () -> identities.get().administrator()),
                 environment.tls().http().isPresent(),
                 session -> server.threads().execute(() -> storage.warmUp(session)));
         Console.Rules rules = new Console.Rules(
-                TrustedProxies.of(""),
-                config.options().urlPrefix(),
-                config.options().isReadOnly());
+                TrustedProxies.of(""), config.get(ConsoleConfig.URL_PREFIX), config.get(ConsoleConfig.READ_ONLY));
         Console console = new Console(
                 pages,
                 sessions,
@@ -256,7 +254,7 @@ public final class ConsoleServer {
                 rules,
                 environment.clock());
         Routes.Builder routes = Routes.builder().fallback(EventLoopHandler.blocking(console));
-        assets(routes, config.options().urlPrefix());
+        assets(routes, config.get(ConsoleConfig.URL_PREFIX));
         server.withoutGrpc();
         server.http(routes.build(), options -> options.withErrors(ErrorResponses.plainText()));
         server.listen();

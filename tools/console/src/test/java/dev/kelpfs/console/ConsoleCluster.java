@@ -52,6 +52,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 
 /** Runs a full cluster and a console in this process, on free ports. */
 final class ConsoleCluster implements AutoCloseable {
@@ -87,7 +88,7 @@ final class ConsoleCluster implements AutoCloseable {
         gateway = S3Server.start(new S3Config(LOOPBACK, Identities.NONE), files, environment());
         cluster.add(_ -> gateway.server(), runtime::environment);
         firstKey = gateway.firstKey().orElseThrow();
-        console = startConsole(ConsoleConfig.Options.DEFAULT);
+        console = startConsole(UnaryOperator.identity());
     }
 
     Server startVolumeServer(Path data) throws IOException {
@@ -95,17 +96,14 @@ final class ConsoleCluster implements AutoCloseable {
                 .server();
     }
 
-    ConsoleServer startConsole(ConsoleConfig.Options options) throws IOException {
+    ConsoleServer startConsole(UnaryOperator<ConsoleConfig> options) throws IOException {
         ConsoleServer started = ConsoleServer.start(
-                new ConsoleConfig(
-                        LOOPBACK,
-                        Identities.NONE,
-                        List.of(master.address()),
-                        () -> Optional.of(URI.create(
-                                "http://" + gateway.server().address().http())),
-                        Optional.empty(),
-                        Optional.of(directory.resolve("admin")),
-                        options),
+                options.apply(new ConsoleConfig(LOOPBACK, Identities.NONE, List.of(master.address()))
+                        .with(
+                                ConsoleConfig.GATEWAY,
+                                () -> Optional.of(URI.create(
+                                        "http://" + gateway.server().address().http())))
+                        .with(ConsoleConfig.DIRECTORY, Optional.of(directory.resolve("admin")))),
                 files,
                 environment());
         cluster.add(_ -> started.server(), runtime::environment);

@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -93,8 +94,7 @@ class ConsoleIT {
 
     @Test
     void loginLinkWorksOnce() throws Exception {
-        String link =
-                cluster.startConsole(ConsoleConfig.Options.DEFAULT).loginLink().orElseThrow();
+        String link = cluster.startConsole(UnaryOperator.identity()).loginLink().orElseThrow();
         String token = link.substring(link.indexOf('=') + 1);
         try (Browser first = new Browser(link);
                 Browser second = new Browser(link)) {
@@ -372,7 +372,7 @@ class ConsoleIT {
 
     @Test
     void sessionIsSharedAcrossConsolesUntilRevoked() throws Exception {
-        ConsoleServer other = cluster.startConsole(ConsoleConfig.Options.DEFAULT);
+        ConsoleServer other = cluster.startConsole(UnaryOperator.identity());
         String otherConsoleUrl = "http://" + other.server().address().http() + "/buckets";
         try (Browser administrator = loggedIn(cluster.firstKey)) {
             AccessKey key = user(administrator, "sara", "writer");
@@ -421,10 +421,8 @@ class ConsoleIT {
     void logsInThroughIdentityProvider() throws Exception {
         try (TestProvider provider = new TestProvider()) {
             cluster.trust(provider.url(), TestProvider.CLIENT, "staff", "anna");
-            ConsoleServer other = cluster.startConsole(new ConsoleConfig.Options(
-                    "",
-                    false,
-                    Optional.empty(),
+            ConsoleServer other = cluster.startConsole(config -> config.with(
+                    ConsoleConfig.PROVIDERS,
                     List.of(new ProviderLogin(
                             "staff",
                             "Staff ID",
@@ -825,8 +823,9 @@ class ConsoleIT {
 
     @Test
     void supportsBasePathAndReadOnlyMode() throws Exception {
-        ConsoleServer other = cluster.startConsole(new ConsoleConfig.Options(
-                "/kelp", true, Optional.of(new ConsoleConfig.Login("root", "pass")), List.of()));
+        ConsoleServer other = cluster.startConsole(config -> config.with(ConsoleConfig.URL_PREFIX, "/kelp")
+                .with(ConsoleConfig.READ_ONLY, true)
+                .with(ConsoleConfig.LOGIN, Optional.of(new ConsoleConfig.Login("root", "pass"))));
         URI start = URI.create("http://" + other.server().address().http() + "/kelp/");
         try (Browser browser = new Browser(start.toString())) {
             assertThat(browser.send("login", "key", "root", "secret", "wrong").statusCode())

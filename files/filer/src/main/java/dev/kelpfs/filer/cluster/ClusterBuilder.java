@@ -71,8 +71,8 @@ public final class ClusterBuilder {
                                 HOST,
                                 List.of(DataDirectorySettings.of(directory).withMaxVolumes(MAX_VOLUMES)))
                         .withListeners(LOOPBACK.listeners())
-                        .withMasters(masters(context))
-                        .withPreStop(Duration.ZERO)))
+                        .with(VolumeServerConfig.MASTERS, masters(context))
+                        .with(VolumeServerConfig.PRE_STOP, Duration.ZERO)))
                 .start(context);
     }
 
@@ -80,7 +80,7 @@ public final class ClusterBuilder {
     public static ServerFactory filer(Path directory, UnaryOperator<FilerConfig> customizer) {
         return context -> ServerFactory.filer(
                         customizer.apply(FilerConfig.of(LOOPBACK, masters(context), directory)
-                                .withDurability(Durability.RELAXED)),
+                                .with(FilerConfig.DURABILITY, Durability.RELAXED)),
                         () -> {})
                 .start(context);
     }

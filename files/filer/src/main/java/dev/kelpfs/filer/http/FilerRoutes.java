@@ -10,6 +10,7 @@ import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.LocalVolumes;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
+import dev.kelpfs.flags.Settings;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.ErrorResponses;
 import dev.kelpfs.http.EventLoopHandler;
@@ -56,7 +57,7 @@ public final class FilerRoutes {
     private final BlockingHandler limited;
 
     private FilerRoutes(Parts parts) {
-        HttpSettings settings = parts.settings;
+        Settings settings = parts.settings;
         this.tokens = new TokenGuard(parts.access);
         SmallChunkMerger small =
                 new SmallChunkMerger(parts.namespace, parts.reader, parts.files, settings, parts.clock);
@@ -69,7 +70,7 @@ public final class FilerRoutes {
                 small,
                 parts.rules,
                 tokens,
-                settings.owner(),
+                settings.get(HttpSettings.OWNER),
                 parts.clock);
         this.reads = new FileReads(
                 parts.namespace,
@@ -78,11 +79,11 @@ public final class FilerRoutes {
                 parts.remote,
                 parts.manifests,
                 new RangeResponses(RangeRules.STANDARD, parts.random),
-                new Listings(parts.namespace, settings.listing()),
-                settings.listing().exposesMetadata(),
-                settings.transfers().downloadBytesPerSecond(),
+                new Listings(parts.namespace, settings),
+                settings.get(HttpSettings.EXPOSES_METADATA),
+                settings.get(HttpSettings.DOWNLOAD_BYTES_PER_SECOND),
                 parts.ticker);
-        this.uploads = new UploadRequests(writes, settings.chunkBytes());
+        this.uploads = new UploadRequests(writes, settings.get(HttpSettings.CHUNK_BYTES));
         this.moves = new MoveHandler(parts.namespace, tokens);
         this.copies = new CopyHandler(
                 parts.namespace,
@@ -92,27 +93,25 @@ public final class FilerRoutes {
                 writes,
                 new CopyRequests(parts.ticker),
                 parts.clock);
-        this.deletions = new Deletions(parts.namespace, settings.deletesRecursively());
+        this.deletions = new Deletions(parts.namespace, settings.get(HttpSettings.DELETES_RECURSIVELY));
         this.tags = new TagRequests(parts.namespace);
         this.proxy = parts.proxy;
-        this.limits = new UploadLimits(settings.transfers());
+        this.limits = new UploadLimits(settings);
         this.limited = limits.limiting(this::respond);
         this.origins = new CorsPolicy(
-                settings.allowedOrigins(),
-                READ_WRITE_METHODS,
-                settings.resumable().path());
+                settings.get(HttpSettings.ALLOWED_ORIGINS), READ_WRITE_METHODS, settings.get(HttpSettings.TUS_PATH));
         this.forms = new PageForms(
                 parts.namespace,
                 uploads,
                 writes,
                 tokens,
-                settings.chunkBytes(),
-                settings.listing().deletesDirectories());
+                settings.get(HttpSettings.CHUNK_BYTES),
+                settings.get(HttpSettings.SHOWS_DELETE_DIRECTORY));
         TusUploads resumable =
                 new TusUploads(parts.namespace, parts.files, parts.manifestWriter, settings, parts.clock);
-        this.tus = settings.resumable().path().isEmpty()
+        this.tus = settings.get(HttpSettings.TUS_PATH).isEmpty()
                 ? Optional.empty()
-                : Optional.of(new TusHandler(settings.resumable(), resumable, writes, tokens, parts.random));
+                : Optional.of(new TusHandler(settings, resumable, writes, tokens, parts.random));
     }
 
     /** The components used by the handlers. They are owned by the server. */
@@ -128,7 +127,7 @@ public final class FilerRoutes {
             ChunkProxy proxy,
             Supplier<PathRules> rules,
             BucketPaths buckets,
-            HttpSettings settings,
+            Settings settings,
             AccessControl access,
             InstantSource clock,
             Ticker ticker,
@@ -142,7 +141,7 @@ public final class FilerRoutes {
                 .get("/healthz", EventLoopHandler.blocking(health::respond))
                 .get("/readyz", EventLoopHandler.blocking(request -> health.ready(request, parts.readiness)));
         PageFiles.addTo(builder);
-        String tusPath = parts.settings.resumable().path();
+        String tusPath = parts.settings.get(HttpSettings.TUS_PATH);
         routes.tus.ifPresent(tus -> builder.named(tusPath, "/.tus")
                 .named(tusPath + "/", "/.tus/")
                 .anyPrefix(tusPath + "/", EventLoopHandler.blocking(routes.limits.limiting(tus::respond)))
@@ -169,18 +168,16 @@ public final class FilerRoutes {
     /**
      * Returns options that add CORS headers and error messages to all responses on a port, and record request metrics.
      */
-    public static HttpServerOptions decorate(HttpServerOptions options, HttpSettings settings, RequestMetrics metrics) {
+    public static HttpServerOptions decorate(HttpServerOptions options, Settings settings, RequestMetrics metrics) {
         CorsPolicy origins = new CorsPolicy(
-                settings.allowedOrigins(),
-                READ_WRITE_METHODS,
-                settings.resumable().path());
+                settings.get(HttpSettings.ALLOWED_ORIGINS), READ_WRITE_METHODS, settings.get(HttpSettings.TUS_PATH));
         ExchangeObserver inner = options.observer();
         ErrorResponses defaults = options.errors();
         HttpServerOptions explained = options.withErrors((request, failure) -> defaults.responseTo(
                         request,
                         request.isRead() ? FilerErrors.toRedactedHttpError(failure) : FilerErrors.toHttpError(failure)))
-                .withAllowedOrigins(
-                        origin -> !origin.isEmpty() && settings.allowedOrigins().contains(origin));
+                .withAllowedOrigins(origin -> !origin.isEmpty()
+                        && settings.get(HttpSettings.ALLOWED_ORIGINS).contains(origin));
         return explained.withObserver(new ExchangeObserver() {
             @Override
             public void responding(Request request, Response response) {

@@ -1,6 +1,7 @@
 package dev.kelpfs.filer.http;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.flags.Settings;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
@@ -22,9 +23,9 @@ final class Listings {
     private static final long MAX_ROWS = 1000;
 
     private final Namespace namespace;
-    private final HttpSettings.Listing settings;
+    private final Settings settings;
 
-    Listings(Namespace namespace, HttpSettings.Listing settings) {
+    Listings(Namespace namespace, Settings settings) {
         this.namespace = namespace;
         this.settings = settings;
     }
@@ -42,11 +43,11 @@ final class Listings {
     }
 
     Response respond(Request request, EntryPath directory) {
-        if (!settings.enabled()) return Response.of(403);
-        if (!settings.exposesMetadata()) throw new HttpException(403, "ui is disabled");
+        if (!settings.get(HttpSettings.LISTS_DIRECTORIES)) return Response.of(403);
+        if (!settings.get(HttpSettings.EXPOSES_METADATA)) throw new HttpException(403, "ui is disabled");
         boolean isHead = !request.method().name().equals("GET");
         if (wantsJson(request)) {
-            ListingQuery query = ListingQuery.of(request, settings.limit());
+            ListingQuery query = ListingQuery.of(request, settings.get(HttpSettings.LIST_LIMIT));
             boolean pretty = !request.parameter("pretty").orElse("").isEmpty();
             Response response = Response.of(200)
                     .header(HttpHeaderNames.CONTENT_TYPE, Response.JSON_TYPE)
@@ -56,14 +57,19 @@ final class Listings {
                     : response.stream(sink ->
                             list(directory, query, new JsonListing(new TextSink(sink), directory, query, pretty)));
         }
-        ListingQuery query = ListingQuery.of(request, Math.min(settings.limit(), MAX_ROWS));
+        ListingQuery query = ListingQuery.of(request, Math.min(settings.get(HttpSettings.LIST_LIMIT), MAX_ROWS));
         String pattern = request.parameter("namePattern").orElse("");
         return isHead
                 ? PageText.page(200)
                 : PageText.page(200).stream(sink -> list(
                         directory,
                         query,
-                        new DirectoryPage(new TextSink(sink), directory, query, pattern, settings.deletesDirectories())
+                        new DirectoryPage(
+                                        new TextSink(sink),
+                                        directory,
+                                        query,
+                                        pattern,
+                                        settings.get(HttpSettings.SHOWS_DELETE_DIRECTORY))
                                 .begin()));
     }
 

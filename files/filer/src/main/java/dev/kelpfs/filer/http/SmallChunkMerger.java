@@ -7,6 +7,7 @@ import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.data.FileWriter;
+import dev.kelpfs.flags.Settings;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
@@ -35,11 +36,11 @@ final class SmallChunkMerger {
     private final Namespace namespace;
     private final ChunkReader reader;
     private final FileWriter files;
-    private final HttpSettings settings;
+    private final Settings settings;
     private final InstantSource clock;
 
     SmallChunkMerger(
-            Namespace namespace, ChunkReader reader, FileWriter files, HttpSettings settings, InstantSource clock) {
+            Namespace namespace, ChunkReader reader, FileWriter files, Settings settings, InstantSource clock) {
         this.namespace = namespace;
         this.reader = reader;
         this.files = files;
@@ -49,7 +50,7 @@ final class SmallChunkMerger {
 
     /** Merges the file's small chunks if enough have accumulated. Must be called after each append. */
     void written(EntryPath path, Entry file) {
-        OptionalLong from = firstToMerge(file.getChunksList(), settings.chunkBytes());
+        OptionalLong from = firstToMerge(file.getChunksList(), settings.get(HttpSettings.CHUNK_BYTES));
         if (from.isEmpty()) return;
         try {
             merge(path, file, from.getAsLong());

@@ -2,6 +2,7 @@ package dev.kelpfs.filer.http;
 
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.flags.Settings;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.ErrorResponses;
 import dev.kelpfs.http.HttpException;
@@ -41,14 +42,9 @@ final class TusHandler {
     private final TokenGuard tokens;
     private final RandomGenerator random;
 
-    TusHandler(
-            HttpSettings.Resumable settings,
-            TusUploads uploads,
-            FileWrites writes,
-            TokenGuard tokens,
-            RandomGenerator random) {
-        this.base = settings.path();
-        this.maxBytes = settings.maxBytes();
+    TusHandler(Settings settings, TusUploads uploads, FileWrites writes, TokenGuard tokens, RandomGenerator random) {
+        this.base = settings.get(HttpSettings.TUS_PATH);
+        this.maxBytes = settings.get(HttpSettings.TUS_MAX_BYTES);
         this.uploadBase = base + "/.uploads/";
         this.uploads = uploads;
         this.writes = writes;

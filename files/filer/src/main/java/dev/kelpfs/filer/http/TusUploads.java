@@ -8,6 +8,7 @@ import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.ManifestWriter;
+import dev.kelpfs.flags.Settings;
 import dev.kelpfs.namespace.DeleteOptions;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
@@ -39,7 +40,7 @@ final class TusUploads {
     private final Namespace namespace;
     private final FileWriter files;
     private final ManifestWriter manifestWriter;
-    private final HttpSettings settings;
+    private final Settings settings;
     private final InstantSource clock;
     private final AtomicLong sweptSeconds = new AtomicLong();
 
@@ -47,7 +48,7 @@ final class TusUploads {
             Namespace namespace,
             FileWriter files,
             ManifestWriter manifestWriter,
-            HttpSettings settings,
+            Settings settings,
             InstantSource clock) {
         this.namespace = namespace;
         this.files = files;
@@ -167,7 +168,7 @@ final class TusUploads {
         long last = sweptSeconds.get();
         if (now - last < SWEEP_INTERVAL.toSeconds() || !sweptSeconds.compareAndSet(last, now)) return;
         List<EntryPath> expired = new ArrayList<>();
-        long oldest = now - settings.resumable().idleTimeout().toSeconds();
+        long oldest = now - settings.get(HttpSettings.TUS_EXPIRY).toSeconds();
         namespace.list(TusUpload.DIRECTORY, NameRange.ALL, upload -> {
             if (upload.getAttributes().getMtime() < oldest) expired.add(TusUpload.DIRECTORY.child(upload.getName()));
             return true;
@@ -182,10 +183,11 @@ final class TusUploads {
     }
 
     private EntryFactory entryFactory() {
-        return new EntryFactory(settings.owner(), clock.instant());
+        return new EntryFactory(settings.get(HttpSettings.OWNER), clock.instant());
     }
 
     private UploadOptions options(Ttl ttl) {
-        return UploadOptions.defaults(settings.chunkBytes(), ttl).withMode(FILE_MODE);
+        return UploadOptions.defaults(settings.get(HttpSettings.CHUNK_BYTES), ttl)
+                .withMode(FILE_MODE);
     }
 }

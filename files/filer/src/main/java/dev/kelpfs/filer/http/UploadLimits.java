@@ -1,6 +1,7 @@
 package dev.kelpfs.filer.http;
 
 import dev.kelpfs.content.InFlightLimiter;
+import dev.kelpfs.flags.Settings;
 import dev.kelpfs.http.BlockingHandler;
 import java.time.Duration;
 
@@ -14,8 +15,12 @@ final class UploadLimits {
 
     private final InFlightLimiter uploads;
 
-    UploadLimits(HttpSettings.Transfers limits) {
-        uploads = new InFlightLimiter(limits.uploadBytes(), limits.uploads(), MAX_WAIT, () -> {});
+    UploadLimits(Settings settings) {
+        uploads = new InFlightLimiter(
+                settings.get(HttpSettings.CONCURRENT_UPLOAD_BYTES),
+                settings.get(HttpSettings.CONCURRENT_UPLOADS),
+                MAX_WAIT,
+                () -> {});
     }
 
     /** Wraps a handler so that each upload waits until it fits within the in-flight limits. */

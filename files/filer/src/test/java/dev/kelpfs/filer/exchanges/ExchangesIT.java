@@ -59,20 +59,14 @@ class ExchangesIT {
         directory = TestDirectory.create("exchanges");
         cluster = FilerCluster.start(directory);
         add("filer", cluster.filer("names", UnaryOperator.identity()));
-        HttpSettings defaults = HttpSettings.DEFAULT;
         Server small = cluster.filer(
                 "small",
-                config -> config.withHttp(new HttpSettings(
-                        1 << 20,
-                        100,
-                        true,
-                        defaults.owner(),
-                        new HttpSettings.Listing(3, true, true, true),
-                        false,
-                        List.of(),
-                        OptionalInt.of(0),
-                        HttpSettings.Resumable.NONE,
-                        HttpSettings.Transfers.UNLIMITED)));
+                config -> config.with(HttpSettings.CHUNK_BYTES, 1 << 20)
+                        .with(HttpSettings.INLINE_BELOW_BYTES, 100)
+                        .with(HttpSettings.ENCRYPTS_DATA, true)
+                        .with(HttpSettings.LIST_LIMIT, 3)
+                        .with(HttpSettings.READ_ONLY_PORT, OptionalInt.of(0))
+                        .with(HttpSettings.TUS_PATH, ""));
         add("small", small);
         add(
                 "readonly",
@@ -88,17 +82,10 @@ class ExchangesIT {
                 cluster.filer(
                         "keyed",
                         config -> config.withSecurity(keys)
-                                .withHttp(new HttpSettings(
-                                        defaults.chunkBytes(),
-                                        0,
-                                        false,
-                                        defaults.owner(),
-                                        defaults.listing(),
-                                        false,
-                                        List.of("http://good.example", "http://two.example"),
-                                        OptionalInt.empty(),
-                                        HttpSettings.Resumable.NONE,
-                                        HttpSettings.Transfers.UNLIMITED))));
+                                .with(
+                                        HttpSettings.ALLOWED_ORIGINS,
+                                        List.of("http://good.example", "http://two.example"))
+                                .with(HttpSettings.TUS_PATH, "")));
         SecuritySettings writes = new SecuritySettings(TokenSettings.NONE, TokenSettings.of("writekey", ""), List.of());
         add("ruled", cluster.filer("ruled", config -> config.withSecurity(writes)));
     }

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.filer.FilerCluster;
-import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.Server;
@@ -31,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -492,20 +490,11 @@ class FilesOverHttpIT {
 
     @Test
     void listingsCanBeDisabled() throws IOException {
-        HttpSettings defaults = HttpSettings.DEFAULT;
         Server closed = cluster.filer(
                 "closed",
-                config -> config.withHttp(new HttpSettings(
-                        defaults.chunkBytes(),
-                        0,
-                        false,
-                        defaults.owner(),
-                        new HttpSettings.Listing(10, false, true, true),
-                        false,
-                        List.of(),
-                        OptionalInt.empty(),
-                        HttpSettings.Resumable.NONE,
-                        HttpSettings.Transfers.UNLIMITED)));
+                config -> config.with(HttpSettings.LIST_LIMIT, 10)
+                        .with(HttpSettings.LISTS_DIRECTORIES, false)
+                        .with(HttpSettings.TUS_PATH, ""));
         assertThat(RawHttpClient.send(closed.address().http(), "GET", "/", Map.of(), new byte[0])
                         .status())
                 .isEqualTo(403);
@@ -515,19 +504,7 @@ class FilesOverHttpIT {
     void requestsAreCounted() throws Exception {
         Server counted = cluster.filer(
                 "counted",
-                config -> new FilerConfig(
-                        config.server()
-                                .withListeners(config.server().listeners().withMetrics(0)),
-                        config.masters(),
-                        config.store(),
-                        config.database(),
-                        config.group(),
-                        config.buckets(),
-                        config.placement(),
-                        config.http(),
-                        config.remoteEndpoints(),
-                        config.durability(),
-                        config.storeDecorator()));
+                config -> config.withListeners(config.server().listeners().withMetrics(0)));
         assertThat(RawHttpClient.send(counted.address().http(), "GET", "/none", Map.of(), new byte[0])
                         .status())
                 .isEqualTo(404);
@@ -543,9 +520,7 @@ class FilesOverHttpIT {
 
     @Test
     void queuesUploadsAboveLimit() throws Exception {
-        Server limited = cluster.filer(
-                "limited",
-                config -> config.withHttp(HttpSettings.DEFAULT.withTransfers(new HttpSettings.Transfers(0, 1, 0))));
+        Server limited = cluster.filer("limited", config -> config.with(HttpSettings.CONCURRENT_UPLOADS, 1));
         byte[] content = new byte[100_000];
         try (Socket first = sendHeaders(limited, "/first", content.length)) {
             assertThat(line(first)).isEqualTo("HTTP/1.1 100 Continue");
@@ -586,10 +561,7 @@ class FilesOverHttpIT {
 
     @Test
     void throttlesDownloads() throws Exception {
-        Server slow = cluster.filer(
-                "slow",
-                config ->
-                        config.withHttp(HttpSettings.DEFAULT.withTransfers(new HttpSettings.Transfers(0, 0, 1 << 20))));
+        Server slow = cluster.filer("slow", config -> config.with(HttpSettings.DOWNLOAD_BYTES_PER_SECOND, 1L << 20));
         byte[] content = new Seed(3).bytes(500_000);
         assertThat(RawHttpClient.send(slow.address().http(), "PUT", "/file", Map.of(), content)
                         .status())

@@ -9,6 +9,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.FilerCluster;
+import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
@@ -106,7 +107,7 @@ class MultiFilerIT {
         try (Server first = member("wiped-1", "wiped");
                 Server second = member("wiped-2", "wiped");
                 FilerClient one = client(first)) {
-            Member third = cluster.restartableFiler("wiped-3", config -> config.withGroup("wiped"));
+            Member third = cluster.restartableFiler("wiped-3", config -> config.with(FilerConfig.GROUP, "wiped"));
             try {
                 awaitMembers(third.server(), 3, 0);
                 store(one, "/file", "kept");
@@ -233,7 +234,7 @@ class MultiFilerIT {
     }
 
     private static Server member(String name, String group) throws IOException {
-        return cluster.filer(name, config -> config.withGroup(group));
+        return cluster.filer(name, config -> config.with(FilerConfig.GROUP, group));
     }
 
     private static FilerClient client(Server filer) {

@@ -48,7 +48,7 @@ public final class ColdServer {
         boolean inline = Reads.valueOf(args[2]) == Reads.INLINE;
         VolumeServerConfig config = VolumeServerConfig.defaults(
                         host, List.of(DataDirectorySettings.of(Path.of(args[3]))))
-                .withMasters(List.of())
+                .with(VolumeServerConfig.MASTERS, List.of())
                 .withListeners(
                         new Listeners(host, port, port + ServerAddress.GRPC_PORT_OFFSET, host, OptionalInt.empty()));
         int cores = Runtime.getRuntime().availableProcessors();

@@ -12,76 +12,51 @@ import dev.kelpfs.cli.version.VersionCommand;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code weed benchmark} command. Source: docs/protocol/command-line.md, weed benchmark. */
-public final class BenchmarkCommand implements Command {
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            ClusterFlags.MASTER,
-            ClusterFlags.COLLECTION.withDefault("benchmark"),
-            ClusterFlags.REPLICATION.withDefault("000"),
-            ClusterFlags.DISK,
-            Flag.integer("c", 16, "number of parallel workers"),
-            Flag.integer("n", 1024 * 1024, "total number of files to write, and to read"),
-            Flag.integer("size", 1024, "file size in bytes; up to 63 random bytes are added"),
-            Flag.text(
-                    "list",
-                    "",
-                    "file that lists the written ids; defaults to benchmark_list.txt in the temporary directory"),
-            Flag.integer("deletePercent", 0, "percentage of files to delete one second after upload"),
-            Flag.toggle("readOnly", false, "only read the files in -list"),
-            Flag.toggle("writeOnly", false, "only write files"),
-            Flag.toggle("readSequentially", false, "read files in -list order instead of randomly"),
-            Flag.toggle("fsync", false, "fsync each file before acknowledging its upload"),
-            OutputFormat.FLAG,
-            Flag.integer("maxCpu", 0, "number of CPUs to use; 0 for all")
-                    .ignored("built-in CPU limit; run it under taskset instead"),
-            Flag.text("cpuprofile", "", "CPU profile output file").ignored("profiles"),
-            Flag.toggle("debug", false, "print the id of every file")));
-
-    @Override
-    public String name() {
-        return "benchmark";
-    }
-
-    @Override
-    public String example() {
-        return "-master=localhost:9333 -c=16 -n=100000";
-    }
-
-    @Override
-    public String summary() {
-        return "run a write and read load test";
-    }
-
-    @Override
-    public String description() {
-        return """
+public final class BenchmarkCommand {
+    public static final Command COMMAND = Command.named("benchmark", "run a write and read load test")
+            .example("-master=localhost:9333 -c=16 -n=100000")
+            .description("""
                 Writes -n files with -c workers, each file under a new id, then reads as many at random. Reports
                 throughput, bytes and latency for both phases. Write latency includes the assign request.
 
                 The load generator uses CPU; for accurate results, run it on a different machine from the servers.
 
-                Exits with 0 if all requests succeeded, and 1 otherwise.""";
-    }
+                Exits with 0 if all requests succeeded, and 1 otherwise.""")
+            .flags(
+                    ClusterFlags.MASTER,
+                    ClusterFlags.COLLECTION.withDefault("benchmark"),
+                    ClusterFlags.REPLICATION.withDefault("000"),
+                    ClusterFlags.DISK,
+                    Flag.integer("c", 16, "number of parallel workers"),
+                    Flag.integer("n", 1024 * 1024, "total number of files to write, and to read"),
+                    Flag.integer("size", 1024, "file size in bytes; up to 63 random bytes are added"),
+                    Flag.text(
+                            "list",
+                            "",
+                            "file that lists the written ids; defaults to benchmark_list.txt in the temporary directory"),
+                    Flag.integer("deletePercent", 0, "percentage of files to delete one second after upload"),
+                    Flag.toggle("readOnly", false, "only read the files in -list"),
+                    Flag.toggle("writeOnly", false, "only write files"),
+                    Flag.toggle("readSequentially", false, "read files in -list order instead of randomly"),
+                    Flag.toggle("fsync", false, "fsync each file before acknowledging its upload"),
+                    OutputFormat.FLAG,
+                    Flag.integer("maxCpu", 0, "number of CPUs to use; 0 for all")
+                            .ignored("built-in CPU limit; run it under taskset instead"),
+                    Flag.text("cpuprofile", "", "CPU profile output file").ignored("profiles"),
+                    Flag.toggle("debug", false, "print the id of every file"))
+            .quiet()
+            .runs(BenchmarkCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private BenchmarkCommand() {}
 
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
+    private static ExitCode run(Invocation invocation) throws StartException {
+        ToolRun tool = new ToolRun(invocation);
         List<PhaseReport> reports = new ArrayList<>();
         boolean withoutList = invocation.flags().isOn("readOnly") && !Files.exists(BenchmarkPlan.list(invocation));
         if (withoutList && !invocation.flags().isOn("writeOnly")) {

@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.cluster;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
@@ -14,41 +12,23 @@ import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.volume.ec.ShardBackup;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** The {@code weed cluster.backup} command. */
-public final class ClusterBackupCommand implements Command {
+public final class ClusterBackupCommand {
     static final Flag DIRECTORY = Flag.text("dir", "", "backup directory");
     static final Flag FILER = Flag.text("filer", "localhost:8888", "filer address");
-    private static final FlagTable FLAGS =
-            FlagTable.of(List.of(ClusterFlags.MASTER, FILER, DIRECTORY, OutputFormat.FLAG));
 
-    @Override
-    public String name() {
-        return "cluster.backup";
-    }
-
-    @Override
-    public String example() {
-        return "-master=localhost:9333 -filer=localhost:8888 -dir=/backup";
-    }
-
-    @Override
-    public String summary() {
-        return "back up a whole cluster to a directory, or update an existing backup";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "cluster.backup", "back up a whole cluster to a directory, or update an existing backup")
+            .example("-master=localhost:9333 -filer=localhost:8888 -dir=/backup")
+            .description("""
                 Backs up a filer's metadata and then all volumes while the cluster is live. Later runs are incremental.
                 Use weed cluster.restore to restore into an empty cluster. Encrypted files stay encrypted, but their
                 keys are part of the metadata, so protect the directory accordingly.
@@ -59,24 +39,12 @@ public final class ClusterBackupCommand implements Command {
                 Erasure-coded volumes are saved as regular ones, which temporarily needs twice the size of the largest.
 
                 Exits with 0 if the backup is complete. If volumes are missing because their servers are down, or files
-                because their data is lost, lists them and exits with 1.""";
-    }
+                because their data is lost, lists them and exits with 1.""")
+            .flags(ClusterFlags.MASTER, FILER, DIRECTORY, OutputFormat.FLAG)
+            .quiet()
+            .runs(ToolRun.of(ClusterBackupCommand::backUp));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> backUp(invocation, tool));
-    }
+    private ClusterBackupCommand() {}
 
     private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         OutputFormat format = OutputFormat.of(invocation);

@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.cluster;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
@@ -11,39 +9,21 @@ import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import java.io.IOException;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** The {@code weed cluster.restore} command. */
-public final class ClusterRestoreCommand implements Command {
+public final class ClusterRestoreCommand {
     private static final Flag SKIPS_LOST =
             Flag.toggle("skipLost", false, "skip files whose data is missing from the backup");
-    private static final FlagTable FLAGS = FlagTable.of(
-            List.of(ClusterFlags.MASTER, ClusterBackupCommand.FILER, ClusterBackupCommand.DIRECTORY, SKIPS_LOST));
 
-    @Override
-    public String name() {
-        return "cluster.restore";
-    }
-
-    @Override
-    public String example() {
-        return "-master=localhost:9333 -filer=localhost:8888 -dir=/backup";
-    }
-
-    @Override
-    public String summary() {
-        return "restore a cluster backup into an empty cluster";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "cluster.restore", "restore a cluster backup into an empty cluster")
+            .example("-master=localhost:9333 -filer=localhost:8888 -dir=/backup")
+            .description("""
                 Restores a backup created by weed cluster.backup. The cluster must be new: servers and a filer are
                 running, but there are no volumes or files.
                 First lists any files whose data is missing from the backup, and changes nothing if there are any;
@@ -51,24 +31,12 @@ public final class ClusterRestoreCommand implements Command {
                 and the metadata to the filer. The master re-replicates volumes that had replicas.
 
                 If the restore fails or is interrupted, run the same command again to resume. If the last
-                weed cluster.backup run was interrupted, the previous backup is restored.""";
-    }
+                weed cluster.backup run was interrupted, the previous backup is restored.""")
+            .flags(ClusterFlags.MASTER, ClusterBackupCommand.FILER, ClusterBackupCommand.DIRECTORY, SKIPS_LOST)
+            .quiet()
+            .runs(ToolRun.of(ClusterRestoreCommand::restore));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> restore(invocation, tool));
-    }
+    private ClusterRestoreCommand() {}
 
     private static boolean restore(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ClientOptions cluster =

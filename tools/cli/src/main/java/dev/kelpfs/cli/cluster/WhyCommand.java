@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.cluster;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
@@ -22,7 +20,6 @@ import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.RemoteFileTree;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.rpc.RpcChannels;
@@ -37,55 +34,32 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** The {@code weed why} command, which diagnoses why a write fails. The console has an equivalent page. */
-public final class WhyCommand implements Command {
+public final class WhyCommand {
     private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(10);
 
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "filer address"),
-            Flag.text(
-                    "path", "", "a bucket, a path such as /buckets/pictures/a.jpg, or the id of a rejected S3 request"),
-            Flag.text("user", "", "user who performs the write; empty skips the permission check"),
-            Flag.text("o", "text", "output format: text or json")));
-
-    @Override
-    public String name() {
-        return "why";
-    }
-
-    @Override
-    public String example() {
-        return "-path=pictures -user=anna";
-    }
-
-    @Override
-    public String summary() {
-        return "diagnose why a write fails";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("why", "diagnose why a write fails")
+            .example("-path=pictures -user=anna")
+            .description("""
                 Runs every check that applies to a write, in order: bucket, permissions, path rules, quota and data
                 placement. Reports what blocks the write and how to fix it, without storing anything. Exits with 0 if
                 nothing blocks it, and 1 otherwise.
 
-                Writes that an S3 gateway rejected in the last hour can be looked up by the request id in the response.""";
-    }
+                Writes that an S3 gateway rejected in the last hour can be looked up by the request id in the response.""")
+            .flags(
+                    Flag.text("filer", "localhost:8888", "filer address"),
+                    Flag.text(
+                            "path",
+                            "",
+                            "a bucket, a path such as /buckets/pictures/a.jpg, or the id of a rejected S3 request"),
+                    Flag.text("user", "", "user who performs the write; empty skips the permission check"),
+                    Flag.text("o", "text", "output format: text or json"))
+            .quiet()
+            .runs(ToolRun.of(WhyCommand::run));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private WhyCommand() {}
 
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> print(checks(invocation, tool), invocation));
+    private static boolean run(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+        return print(checks(invocation, tool), invocation);
     }
 
     private static List<Check> checks(Invocation invocation, ToolRun tool)

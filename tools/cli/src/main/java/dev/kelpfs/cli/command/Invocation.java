@@ -11,7 +11,8 @@ import java.util.List;
  * @param flags values of the command's own flags
  * @param arguments the positional arguments after the flags
  */
-public record Invocation(FlagValues global, FlagValues flags, List<String> arguments, ProcessContext context) {
+public record Invocation(
+        Command command, FlagValues global, FlagValues flags, List<String> arguments, ProcessContext context) {
     public Invocation {
         arguments = List.copyOf(arguments);
     }

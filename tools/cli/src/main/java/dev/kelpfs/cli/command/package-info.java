@@ -1,6 +1,6 @@
 /**
- * The subcommand interface and its context. Start at {@link dev.kelpfs.cli.command.Command}. Each subcommand implements
- * it in a package for its subject area, and {@code dev.kelpfs.cli.Commands} lists them all.
+ * Subcommands and their context. Start at {@link dev.kelpfs.cli.command.Command}. Each subcommand is declared
+ * in a package for its subject area, and {@code dev.kelpfs.cli.Commands} lists them all.
  */
 @NullMarked
 package dev.kelpfs.cli.command;

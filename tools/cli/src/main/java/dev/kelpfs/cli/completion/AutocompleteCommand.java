@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.completion;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.flags.FlagTable;
@@ -14,85 +12,47 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The {@code weed autocomplete} command. Source: docs/protocol/command-line.md, Other commands. */
-public final class AutocompleteCommand implements Command {
+public final class AutocompleteCommand {
     private static final String INSTALL = "install";
 
-    private final FlagTable globalFlags;
-    private final Supplier<List<Command>> commands;
+    private AutocompleteCommand() {}
 
     /**
-     * Creates the command.
+     * Returns the command.
      *
      * @param commands all subcommands, including this one
      */
-    public AutocompleteCommand(FlagTable globalFlags, Supplier<List<Command>> commands) {
-        this.globalFlags = globalFlags;
-        this.commands = commands;
-    }
-
-    @Override
-    public String name() {
-        return "autocomplete";
-    }
-
-    @Override
-    public String example() {
-        return "bash";
-    }
-
-    @Override
-    public String summary() {
-        return "print or install shell completion";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static Command of(FlagTable globalFlags, Supplier<List<Command>> commands) {
+        return Command.named("autocomplete", "print or install shell completion")
+                .example("bash")
+                .description("""
                 Prints a completion script for bash, zsh or fish, for example: weed autocomplete bash. With install or
                 no argument, installs the script for your shell ($SHELL); weed autocomplete.uninstall removes it.
 
-                Commands and flags are embedded in the script, so run this again after an upgrade.""";
+                Commands and flags are embedded in the script, so run this again after an upgrade.""")
+                .takesArguments()
+                .quiet()
+                .runs(ToolRun.of((invocation, tool) ->
+                        run(invocation, tool, CompletionWords.of(globalFlags.flags(), commands.get()))));
     }
 
-    @Override
-    public boolean takesArguments() {
-        return true;
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FlagTable.of(List.of());
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> {
-            List<String> arguments = invocation.arguments();
-            if (arguments.size() > 1) throw new InvalidArgumentsException("expected one of bash, zsh, fish or install");
-            String action = arguments.isEmpty() ? INSTALL : arguments.getFirst();
-            if (action.equals(INSTALL)) {
-                install(invocation, tool);
-                return true;
-            }
-            CompletionShell shell = CompletionShell.named(action)
-                    .orElseThrow(() -> new InvalidArgumentsException(
-                            "no completion script for \"" + action + "\"; expected one of bash, zsh, fish or install"));
-            invocation.context().out().print(script(shell));
+    private static boolean run(Invocation invocation, ToolRun tool, CompletionWords words)
+            throws IOException, InvalidArgumentsException {
+        List<String> arguments = invocation.arguments();
+        if (arguments.size() > 1) throw new InvalidArgumentsException("expected one of bash, zsh, fish or install");
+        String action = arguments.isEmpty() ? INSTALL : arguments.getFirst();
+        if (action.equals(INSTALL)) {
+            install(invocation, tool, words);
             return true;
-        });
+        }
+        CompletionShell shell = CompletionShell.named(action)
+                .orElseThrow(() -> new InvalidArgumentsException(
+                        "no completion script for \"" + action + "\"; expected one of bash, zsh, fish or install"));
+        invocation.context().out().print(shell.script(words));
+        return true;
     }
 
-    private String script(CompletionShell shell) {
-        return shell.script(CompletionWords.of(globalFlags.flags(), commands.get()));
-    }
-
-    private void install(Invocation invocation, ToolRun tool) throws IOException {
+    private static void install(Invocation invocation, ToolRun tool, CompletionWords words) throws IOException {
         String shellPath = invocation.context().environment().getOrDefault("SHELL", "");
         CompletionShell shell = CompletionShell.named(shellPath)
                 .orElseThrow(() -> new IOException("no completion script for your shell (SHELL is \"" + shellPath
@@ -107,7 +67,7 @@ public final class AutocompleteCommand implements Command {
             throw new IOException(file + " already exists and was not created by this command; move it first");
         }
         Files.createDirectories(file.getParent());
-        Files.writeString(file, script(shell));
+        Files.writeString(file, shell.script(words));
         tool.printMessage("wrote " + file + "; " + shell.nextStep());
     }
 }

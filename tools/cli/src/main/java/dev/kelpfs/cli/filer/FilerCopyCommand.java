@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.filer;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
@@ -11,85 +9,51 @@ import dev.kelpfs.client.Placement;
 import dev.kelpfs.filerclient.DataAccess;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
 /** The {@code weed filer.copy} command. Source: docs/protocol/command-line.md, Other commands. */
-public final class FilerCopyCommand implements Command {
+public final class FilerCopyCommand {
     private static final int MAX_CONCURRENT = 256;
     /** Largest chunk size, in MiB, that fits in the memory reserved for data buffers. */
     private static final int MAX_CHUNK_MEGABYTES = 64;
 
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("include", "", "copy only files whose name matches this pattern, such as *.jpg"),
-            Flag.toggle(
-                    "check.size",
-                    false,
-                    "skip files that already exist with the same size, for example to resume an interrupted run"),
-            Flag.integer("c", 8, "number of files to copy in parallel"),
-            Flag.toggle("verbose", false, "list each file"),
-            ClusterFlags.COLLECTION,
-            ClusterFlags.REPLICATION,
-            ClusterFlags.DISK,
-            Flag.text("ttl", "", "TTL, such as 3d; empty for no expiry"),
-            Flag.integer("maxMB", 0, "chunk size for large files in MiB; 0 uses the filer's setting"),
-            Flag.integer("concurrentChunks", 8, "number of chunks per file to upload concurrently")
-                    .ignored("setting for chunk concurrency; it is fixed at 4"),
-            Flag.text(
-                    "volumeServerAccess",
-                    "direct",
-                    "how to reach the volume servers: direct, publicUrl, or filerProxy if only the filer"
-                            + " is reachable")));
-
-    @Override
-    public String name() {
-        return "filer.copy";
-    }
-
-    @Override
-    public String example() {
-        return "-check.size photos notes.txt http://localhost:8888/backup/";
-    }
-
-    @Override
-    public String summary() {
-        return "copy files and directories to a filer";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("filer.copy", "copy files and directories to a filer")
+            .example("-check.size photos notes.txt http://localhost:8888/backup/")
+            .description("""
                 Recursively copies files and directories into a filer directory. A directory is copied under its own
                 name; photos/. copies only the contents of photos. File modes and timestamps are preserved, and links
                 are followed. A file appears only once it is complete; after an interruption, run the command again
                 with -check.size. If the process is killed, partially copied files leave orphaned data on the volume
                 servers; delete it with volume.fsck -reallyDeleteFromVolume in weed shell.
 
-                Exits with 0 if everything was copied. Otherwise lists the files that were not, and exits with 1.""";
-    }
+                Exits with 0 if everything was copied. Otherwise lists the files that were not, and exits with 1.""")
+            .flags(
+                    Flag.text("include", "", "copy only files whose name matches this pattern, such as *.jpg"),
+                    Flag.toggle(
+                            "check.size",
+                            false,
+                            "skip files that already exist with the same size, for example to resume an interrupted run"),
+                    Flag.integer("c", 8, "number of files to copy in parallel"),
+                    Flag.toggle("verbose", false, "list each file"),
+                    ClusterFlags.COLLECTION,
+                    ClusterFlags.REPLICATION,
+                    ClusterFlags.DISK,
+                    Flag.text("ttl", "", "TTL, such as 3d; empty for no expiry"),
+                    Flag.integer("maxMB", 0, "chunk size for large files in MiB; 0 uses the filer's setting"),
+                    Flag.integer("concurrentChunks", 8, "number of chunks per file to upload concurrently")
+                            .ignored("setting for chunk concurrency; it is fixed at 4"),
+                    Flag.text(
+                            "volumeServerAccess",
+                            "direct",
+                            "how to reach the volume servers: direct, publicUrl, or filerProxy if only the filer"
+                                    + " is reachable"))
+            .takesArguments()
+            .quiet()
+            .runs(ToolRun.of(FilerCopyCommand::copy));
 
-    @Override
-    public boolean takesArguments() {
-        return true;
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> copy(invocation, tool));
-    }
+    private FilerCopyCommand() {}
 
     private static boolean copy(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         List<String> arguments = invocation.arguments();

@@ -3,9 +3,7 @@ package dev.kelpfs.cli.filer;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
@@ -14,7 +12,6 @@ import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
@@ -25,66 +22,38 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
 
 /** The {@code weed filer.meta.tail} command. Source: docs/protocol/command-line.md, Commands. */
-public final class FilerMetaTailCommand implements Command {
+public final class FilerMetaTailCommand {
     private static final Duration RECONNECT_BACKOFF = Duration.ofSeconds(1);
 
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "filer address"),
-            Flag.text("pathPrefix", "/", "show only changes to paths with this prefix"),
-            Flag.duration("timeAgo", "0", "start this long ago; 0 starts now"),
-            Flag.duration("untilTimeAgo", "0", "stop at changes from this long ago; 0 follows until interrupted"),
-            Flag.text(
-                    "pattern",
-                    "",
-                    "show only names that match this pattern, such as *.jpg;"
-                            + " a pattern with a slash matches full paths"),
-            Flag.text("es", "", "Elasticsearch servers in which to index the entries")
-                    .ignored("Elasticsearch indexing"),
-            Flag.text("es.index", "seaweedfs", "Elasticsearch index name").ignored("Elasticsearch indexing")));
-
-    @Override
-    public String name() {
-        return "filer.meta.tail";
-    }
-
-    @Override
-    public String example() {
-        return "-filer=localhost:8888 -pathPrefix=/pictures/ -timeAgo=1h";
-    }
-
-    @Override
-    public String summary() {
-        return "follow a filer's metadata changes";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("filer.meta.tail", "follow a filer's metadata changes")
+            .example("-filer=localhost:8888 -pathPrefix=/pictures/ -timeAgo=1h")
+            .description("""
                 Prints each change as JSON, with the old entry, the new entry and the timestamp. If the connection is
-                lost, resumes after the last change printed.""";
-    }
+                lost, resumes after the last change printed.""")
+            .flags(
+                    Flag.text("filer", "localhost:8888", "filer address"),
+                    Flag.text("pathPrefix", "/", "show only changes to paths with this prefix"),
+                    Flag.duration("timeAgo", "0", "start this long ago; 0 starts now"),
+                    Flag.duration(
+                            "untilTimeAgo", "0", "stop at changes from this long ago; 0 follows until interrupted"),
+                    Flag.text(
+                            "pattern",
+                            "",
+                            "show only names that match this pattern, such as *.jpg;"
+                                    + " a pattern with a slash matches full paths"),
+                    Flag.text("es", "", "Elasticsearch servers in which to index the entries")
+                            .ignored("Elasticsearch indexing"),
+                    Flag.text("es.index", "seaweedfs", "Elasticsearch index name")
+                            .ignored("Elasticsearch indexing"))
+            .quiet()
+            .runs(ToolRun.of(FilerMetaTailCommand::print));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> print(invocation, tool));
-    }
+    private FilerMetaTailCommand() {}
 
     private static boolean print(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();

@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.filer;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.configuration.ConfigurationFiles;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.FilerAccess;
@@ -16,7 +14,6 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.RemoteFileTree;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.s3.encryption.RewrapJob;
 import dev.kelpfs.s3.kms.KeyManagement;
 import dev.kelpfs.s3.kms.KmsSettings;
@@ -27,29 +24,11 @@ import java.io.IOException;
 import java.util.List;
 
 /** The {@code weed s3.rewrap} command. Specific to Kelp. */
-public final class S3RewrapCommand implements Command {
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "filer address"),
-            Flag.text("bucket", "", "rewrap only objects in this bucket; empty for all buckets")));
-
-    @Override
-    public String name() {
-        return "s3.rewrap";
-    }
-
-    @Override
-    public String example() {
-        return "-bucket=invoices";
-    }
-
-    @Override
-    public String summary() {
-        return "re-encrypt object data keys with the latest KMS key version";
-    }
-
-    @Override
-    public String description() {
-        return """
+public final class S3RewrapCommand {
+    public static final Command COMMAND = Command.named(
+                    "s3.rewrap", "re-encrypt object data keys with the latest KMS key version")
+            .example("-bucket=invoices")
+            .description("""
                 After a key is rotated in OpenBao or Vault, existing objects still depend on the old key version. This
                 command has the KMS re-encrypt their data keys with the new version. Object data is not rewritten and
                 stays readable. The KMS and its credentials are configured in
@@ -58,24 +37,14 @@ public final class S3RewrapCommand implements Command {
                 Objects that cannot be rewrapped are listed, and the exit code is 1. The command is safe to rerun.
                 Gateways may keep using the old version for five more minutes, and for uploads already in progress.
                 Once a later run finds no objects with the old version, retire that version
-                (min_decryption_version).""";
-    }
+                (min_decryption_version).""")
+            .flags(
+                    Flag.text("filer", "localhost:8888", "filer address"),
+                    Flag.text("bucket", "", "rewrap only objects in this bucket; empty for all buckets"))
+            .quiet()
+            .runs(ToolRun.of(S3RewrapCommand::rewrap));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> rewrap(invocation, tool));
-    }
+    private S3RewrapCommand() {}
 
     private static boolean rewrap(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         // Fail fast if no filer responds; RemoteFileTree, used below, would take longer to time out.

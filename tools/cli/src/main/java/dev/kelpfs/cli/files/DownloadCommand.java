@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.files;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
@@ -13,68 +11,33 @@ import dev.kelpfs.client.KelpException;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.shell.progress.Progress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 
 /** The {@code weed download} command. Source: docs/protocol/command-line.md, weed upload and download. */
-public final class DownloadCommand implements Command {
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            ClusterFlags.MASTER,
-            Flag.text("server", "", "deprecated alias for -master"),
-            Flag.text("dir", ".", "output directory; created if missing")));
-
-    @Override
-    public String name() {
-        return "download";
-    }
-
-    @Override
-    public String example() {
-        return "-master=localhost:9333 -dir=pictures 3,01637037d6 3,02637037d6";
-    }
-
-    @Override
-    public String summary() {
-        return "download files by file id";
-    }
-
-    @Override
-    public String description() {
-        return """
+public final class DownloadCommand {
+    public static final Command COMMAND = Command.named("download", "download files by file id")
+            .example("-master=localhost:9333 -dir=pictures 3,01637037d6 3,02637037d6")
+            .description("""
                 Downloads files by id and saves each under its stored name, or under its id if it has none. An existing
                 file is replaced only once the download is complete. If two files in one run have the same name, the
                 second is prefixed with its id.
 
-                Prints a line only for each file that fails. Exits with 0 if all files were downloaded, and 1 otherwise.""";
-    }
+                Prints a line only for each file that fails. Exits with 0 if all files were downloaded, and 1 otherwise.""")
+            .flags(
+                    ClusterFlags.MASTER,
+                    Flag.text("server", "", "deprecated alias for -master"),
+                    Flag.text("dir", ".", "output directory; created if missing"))
+            .takesArguments()
+            .quiet()
+            .runs(ToolRun.of(DownloadCommand::download));
 
-    @Override
-    public boolean takesArguments() {
-        return true;
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> download(invocation, tool));
-    }
+    private DownloadCommand() {}
 
     private static boolean download(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();

@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.files;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.EscapingSymlinks;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
@@ -17,7 +15,6 @@ import dev.kelpfs.client.Placement;
 import dev.kelpfs.client.StoredFile;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.shell.progress.Progress;
 import java.io.IOException;
@@ -29,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The {@code weed upload} command. Source: docs/protocol/command-line.md, weed upload and download. */
-public final class UploadCommand implements Command {
+public final class UploadCommand {
     private static final long MIB = 1 << 20;
     private static final long MAX_MEGABYTES = 1024;
     private static final String STDIN = "-";
@@ -37,66 +34,36 @@ public final class UploadCommand implements Command {
 
     private static final Logger LOG = LoggerFactory.getLogger(UploadCommand.class);
 
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            ClusterFlags.MASTER,
-            ClusterFlags.COLLECTION,
-            ClusterFlags.REPLICATION,
-            ClusterFlags.DISK,
-            Flag.text("dir", "", "upload all files under this directory"),
-            Flag.text("include", "", "with -dir, upload only files whose name matches this pattern, such as *.jpg"),
-            Flag.text("dataCenter", "", "data center in which to store the files"),
-            Flag.text("ttl", "", "TTL: a number followed by one of m h d w M y, such as 7d"),
-            Flag.integer("maxMB", 4, "split larger files into chunks of this many MB; 0 disables chunking"),
-            Flag.toggle("usePublicUrl", false, "connect to volume servers by their public URLs"),
-            Flag.toggle("debug", false, "serve runtime profiling data").ignored("profiling port")));
-
-    @Override
-    public String name() {
-        return "upload";
-    }
-
-    @Override
-    public String example() {
-        return "-master=localhost:9333 -collection=pictures one.jpg two.jpg";
-    }
-
-    @Override
-    public String summary() {
-        return "upload files";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("upload", "upload files")
+            .example("-master=localhost:9333 -collection=pictures one.jpg two.jpg")
+            .description("""
                 Uploads the given files, or all files under -dir, and prints their ids and URLs as JSON arrays: one line
                 for all files given as arguments, or one line per file with -dir. A single - uploads standard input.
 
                 Files larger than -maxMB are stored in chunks, which volume servers reassemble on read. If a server
                 fails, the upload is retried with a new id on another server; standard input cannot be retried.
 
-                Exits with 0 if everything was uploaded, and 1 otherwise. A failed file has an "error" field.""";
-    }
+                Exits with 0 if everything was uploaded, and 1 otherwise. A failed file has an "error" field.""")
+            .flags(
+                    ClusterFlags.MASTER,
+                    ClusterFlags.COLLECTION,
+                    ClusterFlags.REPLICATION,
+                    ClusterFlags.DISK,
+                    Flag.text("dir", "", "upload all files under this directory"),
+                    Flag.text(
+                            "include",
+                            "",
+                            "with -dir, upload only files whose name matches this pattern, such as *.jpg"),
+                    Flag.text("dataCenter", "", "data center in which to store the files"),
+                    Flag.text("ttl", "", "TTL: a number followed by one of m h d w M y, such as 7d"),
+                    Flag.integer("maxMB", 4, "split larger files into chunks of this many MB; 0 disables chunking"),
+                    Flag.toggle("usePublicUrl", false, "connect to volume servers by their public URLs"),
+                    Flag.toggle("debug", false, "serve runtime profiling data").ignored("profiling port"))
+            .takesArguments()
+            .quiet()
+            .runs(ToolRun.of(UploadCommand::upload));
 
-    @Override
-    public boolean takesArguments() {
-        return true;
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> upload(invocation, tool));
-    }
+    private UploadCommand() {}
 
     private static boolean upload(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();

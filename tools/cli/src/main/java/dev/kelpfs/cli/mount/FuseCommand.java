@@ -1,13 +1,10 @@
 package dev.kelpfs.cli.mount;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,9 +19,7 @@ import java.util.Set;
  * The {@code weed fuse} command, as invoked by {@code mount(8)} and {@code fstab}. Source: docs/mount.md, Mounting at
  * boot.
  */
-public final class FuseCommand implements Command {
-    private static final FlagTable FLAGS =
-            FlagTable.of(List.of(Flag.text("o", "", "comma-separated weed mount flags: filer=…,filer.path=…")));
+public final class FuseCommand {
     /** Mount options to ignore, because mount(8) adds them itself or they are always in effect. */
     private static final Set<String> IGNORED_OPTIONS = Set.of(
             "rw",
@@ -52,43 +47,16 @@ public final class FuseCommand implements Command {
     private static final String MOUNTED = " is mounted at ";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
-    @Override
-    public String name() {
-        return "fuse";
-    }
-
-    @Override
-    public String example() {
-        return "/mnt/kelp -o filer=localhost:8888,filer.path=/";
-    }
-
-    @Override
-    public String summary() {
-        return "mount helper for mount(8) and fstab";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("fuse", "mount helper for mount(8) and fstab")
+            .example("/mnt/kelp -o filer=localhost:8888,filer.path=/")
+            .description("""
                 Mounts a filer like weed mount, but returns once the directory is ready. The mount keeps running in the
-                background until the directory is unmounted.""";
-    }
+                background until the directory is unmounted.""")
+            .flags(Flag.text("o", "", "comma-separated weed mount flags: filer=…,filer.path=…"))
+            .takesArguments()
+            .runs(ToolRun.of(FuseCommand::mount));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean takesArguments() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> mount(invocation, tool));
-    }
+    private FuseCommand() {}
 
     private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         List<String> arguments = new ArrayList<>(invocation.arguments());

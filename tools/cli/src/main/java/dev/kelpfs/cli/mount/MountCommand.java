@@ -1,10 +1,8 @@
 package dev.kelpfs.cli.mount;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
@@ -13,7 +11,6 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.mount.Mount;
 import dev.kelpfs.mount.MountOptions;
@@ -24,42 +21,19 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The {@code weed mount} command. Source: docs/mount.md, Guarantees. */
-public final class MountCommand implements Command {
+public final class MountCommand {
     private static final long DATA_BYTES = 64 << 20;
 
-    @Override
-    public String name() {
-        return "mount";
-    }
-
-    @Override
-    public String example() {
-        return "-filer=localhost:8888 -dir=/mnt/kelp";
-    }
-
-    @Override
-    public String summary() {
-        return "mount a filer as a directory";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("mount", "mount a filer as a directory")
+            .example("-filer=localhost:8888 -dir=/mnt/kelp")
+            .description("""
                 Mounts a filer on a local directory until the command is stopped or the directory is unmounted.
                 Other clients see a new file immediately, and its data once it is closed or synced. Requires Linux with
-                the fuse kernel module, and either root or fusermount3 (package fuse3).""";
-    }
+                the fuse kernel module, and either root or fusermount3 (package fuse3).""")
+            .flags(MountFlags.ALL)
+            .runs(ToolRun.of(MountCommand::mount));
 
-    @Override
-    public FlagTable flags() {
-        return MountFlags.TABLE;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> mount(invocation, tool));
-    }
+    private MountCommand() {}
 
     private static boolean mount(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         FlagValues flags = invocation.flags();

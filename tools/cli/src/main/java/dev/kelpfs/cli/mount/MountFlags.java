@@ -10,7 +10,6 @@ import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.DataAccess;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.mount.MountOptions;
 import dev.kelpfs.mount.filer.IdMap;
@@ -34,7 +33,7 @@ final class MountFlags {
     private static final String PEERS = "peer-to-peer data sharing between mounts";
     private static final String RDMA = "RDMA";
 
-    static final FlagTable TABLE = FlagTable.of(List.of(
+    static final List<Flag> ALL = List.of(
             Flag.text("filer", "localhost:8888", "comma-separated addresses of filers that share a namespace"),
             Flag.text("filer.path", "/", "filer directory to mount; created if missing"),
             Flag.text("dir", ".", "local mount point"),
@@ -116,7 +115,7 @@ final class MountFlags {
             Flag.integer("debug.port", 6061, "profiling").ignored(PROFILING),
             Flag.toggle("debug.fuse", false, "log every FUSE request").ignored("FUSE request logging; use strace"),
             Flag.text("cpuprofile", "", "profiling").ignored(PROFILING),
-            Flag.text("memprofile", "", "profiling").ignored(PROFILING)));
+            Flag.text("memprofile", "", "profiling").ignored(PROFILING));
 
     private MountFlags() {}
 

@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
@@ -15,7 +13,6 @@ import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
@@ -38,57 +35,29 @@ import java.util.concurrent.TimeUnit;
  * The {@code weed backup} command, which copies one volume to a local directory. Source: docs/protocol/command-line.md,
  * Commands.
  */
-public final class BackupCommand implements Command {
+public final class BackupCommand {
     private static final int LOOKUP_SECONDS = 10;
 
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            ClusterFlags.MASTER,
-            Flag.text("dir", ".", "backup directory; must not be in use by a volume server"),
-            VolumeFileFlags.COLLECTION,
-            Flag.integer("volumeId", -1, "volume id"),
-            OutputFormat.FLAG));
-
-    @Override
-    public String name() {
-        return "backup";
-    }
-
-    @Override
-    public String example() {
-        return "-master=localhost:9333 -dir=/backup -volumeId=234";
-    }
-
-    @Override
-    public String summary() {
-        return "back up a volume to a local directory, or update an existing backup";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "backup", "back up a volume to a local directory, or update an existing backup")
+            .example("-master=localhost:9333 -dir=/backup -volumeId=234")
+            .description("""
                 The first run copies the whole volume; later runs copy only new writes and deletes. After a vacuum, the
                 volume is copied in full again. It stays readable and writable throughout. The backup consists of
                 <volume>.dat and <volume>.idx in the volume server's format: weed export can list its files, and a
                 volume server started on the directory can serve it.
 
-                Exits with 0 if the backup is complete and verified. Otherwise keeps the old backup and exits with 1.""";
-    }
+                Exits with 0 if the backup is complete and verified. Otherwise keeps the old backup and exits with 1.""")
+            .flags(
+                    ClusterFlags.MASTER,
+                    Flag.text("dir", ".", "backup directory; must not be in use by a volume server"),
+                    VolumeFileFlags.COLLECTION,
+                    Flag.integer("volumeId", -1, "volume id"),
+                    OutputFormat.FLAG)
+            .quiet()
+            .runs(ToolRun.of(BackupCommand::backUp));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> backUp(invocation, tool));
-    }
+    private BackupCommand() {}
 
     private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         OutputFormat format = OutputFormat.of(invocation);

@@ -1,15 +1,12 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.throttle.Sleeper;
@@ -26,51 +23,19 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * The {@code weed compact} command, which vacuums one volume offline. Source: docs/protocol/command-line.md, Offline
  * tools.
  */
-public final class CompactCommand implements Command {
+public final class CompactCommand {
     private static final int MIB_SHIFT = 20;
     private static final long MAX_PREALLOCATE_MIB = 1L << 24;
     private static final Set<String> METHODS = Set.of("data", "index");
 
-    private static final FlagTable FLAGS = FlagTable.of(Stream.concat(
-                    VolumeFileFlags.SINGLE_VOLUME.stream(),
-                    Stream.of(
-                            Flag.text(
-                                    "method",
-                                    "data",
-                                    "data or index; both find live records through the index and verify them in the data file"),
-                            Flag.integer("preallocateMB", 0, "space to preallocate for the new data file, in MiB"),
-                            Flag.toggle(
-                                    "dropUnreadable",
-                                    false,
-                                    "drop unreadable live records instead of aborting; their data is lost"),
-                            Flag.toggle("commit", false, "replace the old files with the new ones"),
-                            OutputFormat.FLAG))
-            .toList());
-
-    @Override
-    public String name() {
-        return "compact";
-    }
-
-    @Override
-    public String example() {
-        return "-dir=/data -volumeId=234 -commit";
-    }
-
-    @Override
-    public String summary() {
-        return "compact one volume offline";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("compact", "compact one volume offline")
+            .example("-dir=/data -volumeId=234 -commit")
+            .description("""
                 Copies a volume's live records to new files next to the old ones (<volume>.cpd for data, <volume>.cpx
                 for the index) and verifies them. With -commit they replace the old files atomically, so a crash leaves
                 either the old or the new ones. Without it the volume is unchanged, and the next server start or
@@ -80,24 +45,24 @@ public final class CompactCommand implements Command {
                 that is missing from the index (weed fix repairs that). With -dropUnreadable such records are dropped
                 and listed. If the index is also corrupt, run weed fix first.
 
-                Exits with 0 if the new files are complete (and committed, with -commit), and 1 otherwise.""";
-    }
+                Exits with 0 if the new files are complete (and committed, with -commit), and 1 otherwise.""")
+            .flags(VolumeFileFlags.SINGLE_VOLUME)
+            .flags(
+                    Flag.text(
+                            "method",
+                            "data",
+                            "data or index; both find live records through the index and verify them in the data file"),
+                    Flag.integer("preallocateMB", 0, "space to preallocate for the new data file, in MiB"),
+                    Flag.toggle(
+                            "dropUnreadable",
+                            false,
+                            "drop unreadable live records instead of aborting; their data is lost"),
+                    Flag.toggle("commit", false, "replace the old files with the new ones"),
+                    OutputFormat.FLAG)
+            .quiet()
+            .runs(ToolRun.of(CompactCommand::compact));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> compact(invocation, tool));
-    }
+    private CompactCommand() {}
 
     private static boolean compact(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         OutputFormat format = OutputFormat.of(invocation);

@@ -1,16 +1,13 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.repair.VolumeScan;
 import java.io.IOException;
@@ -20,56 +17,19 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /**
  * The {@code weed export} command, which lists a volume's files or writes them to a tar archive. Source:
  * docs/protocol/command-line.md, Offline tools.
  */
-public final class ExportCommand implements Command {
+public final class ExportCommand {
     private static final String STDOUT = "-";
     private static final String JSON = "json";
 
-    private static final FlagTable FLAGS = FlagTable.of(Stream.concat(
-                    VolumeFileFlags.SINGLE_VOLUME.stream(),
-                    Stream.of(
-                            Flag.text(
-                                    "o",
-                                    "",
-                                    "output: a .tar file name, - for a tar on stdout, or json for a JSON listing"),
-                            Flag.text(
-                                    "fileNameFormat",
-                                    FileNameTemplate.DEFAULT,
-                                    "template for file names in the archive; {{.Mime}} and {{.Key}} are also available"),
-                            Flag.text(
-                                    "newer",
-                                    "",
-                                    "export only files modified at or after this local time, such as 2006-01-02T15:04:05"),
-                            Flag.toggle(
-                                    "deleted",
-                                    false,
-                                    "include deleted and overwritten files that are still in the volume"),
-                            Flag.integer("limit", 0, "maximum number of files; 0 for unlimited")))
-            .toList());
-
-    @Override
-    public String name() {
-        return "export";
-    }
-
-    @Override
-    public String example() {
-        return "-dir=/data -volumeId=234 -o=/backup/234.tar -newer='2006-01-02T15:04:05'";
-    }
-
-    @Override
-    public String summary() {
-        return "list a volume's files, or export them to a tar archive";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "export", "list a volume's files, or export them to a tar archive")
+            .example("-dir=/data -volumeId=234 -o=/backup/234.tar -newer='2006-01-02T15:04:05'")
+            .description("""
                 Without -o, prints one tab-separated line per file: file id, name, stored size, whether compressed, MIME
                 type, local modification time, TTL, whether deleted, and the record's start and end offsets in the
                 data file. With -o=json, each line is a JSON object, with the time in seconds since the epoch.
@@ -84,24 +44,24 @@ public final class ExportCommand implements Command {
                 For a chunked file, the volume holds a manifest whose chunks may be in other volumes. The archive
                 contains that manifest, and the file is reported.
 
-                Exits with 0 if all files were exported, and 1 otherwise.""";
-    }
+                Exits with 0 if all files were exported, and 1 otherwise.""")
+            .flags(VolumeFileFlags.SINGLE_VOLUME)
+            .flags(
+                    Flag.text("o", "", "output: a .tar file name, - for a tar on stdout, or json for a JSON listing"),
+                    Flag.text(
+                            "fileNameFormat",
+                            FileNameTemplate.DEFAULT,
+                            "template for file names in the archive; {{.Mime}} and {{.Key}} are also available"),
+                    Flag.text(
+                            "newer",
+                            "",
+                            "export only files modified at or after this local time, such as 2006-01-02T15:04:05"),
+                    Flag.toggle("deleted", false, "include deleted and overwritten files that are still in the volume"),
+                    Flag.integer("limit", 0, "maximum number of files; 0 for unlimited"))
+            .quiet()
+            .runs(ToolRun.of(ExportCommand::export));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> export(invocation, tool));
-    }
+    private ExportCommand() {}
 
     private static boolean export(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         String target = invocation.flags().text("o");

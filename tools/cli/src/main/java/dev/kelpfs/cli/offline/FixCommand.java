@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.OutputFormat;
 import dev.kelpfs.cli.tool.ToolRun;
@@ -11,7 +9,6 @@ import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
@@ -28,47 +25,13 @@ import java.util.Optional;
  * The {@code weed fix} command, which rebuilds index files from data files. Source: docs/protocol/command-line.md,
  * Offline tools.
  */
-public final class FixCommand implements Command {
+public final class FixCommand {
     private static final String DAT = ".dat";
     private static final String EC_REPAIR = "offline repair of erasure-coded volumes";
 
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("collection", "", "in a directory, fix only volumes in this collection"),
-            Flag.integer("volumeId", 0, "in a directory, fix only the volume with this id; 0 for all"),
-            VolumeFileFlags.INDEX_DIRECTORY,
-            Flag.toggle(
-                    "includeDeleted", true, "keep index entries for deletions and for deleted or overwritten files"),
-            Flag.toggle("ignoreError", false, "index the valid records even if the data file is corrupt"),
-            OutputFormat.FLAG,
-            Flag.toggle("remoteFile", false, "also fix volumes whose data is in a remote tier")
-                    .rejected("remote tiers"),
-            Flag.toggle("ecx", false, "rebuild the index of an erasure-coded volume from its shards")
-                    .rejected(EC_REPAIR),
-            Flag.integer("ecDataShards", 0, "number of data shards in the erasure-coded volume")
-                    .ignored(EC_REPAIR),
-            Flag.integer("ecParityShards", 0, "number of parity shards in the erasure-coded volume")
-                    .ignored(EC_REPAIR),
-            Flag.toggle("ecUnsafeIgnoreSidecar", false, "ignore missing checksums for an erasure-coded volume")
-                    .ignored(EC_REPAIR)));
-
-    @Override
-    public String name() {
-        return "fix";
-    }
-
-    @Override
-    public String example() {
-        return "-volumeId=234 -collection=pictures /data";
-    }
-
-    @Override
-    public String summary() {
-        return "rebuild a volume's index";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("fix", "rebuild a volume's index")
+            .example("-volumeId=234 -collection=pictures /data")
+            .description("""
                 Rebuilds volumes' .idx files from their .dat files. Takes data files or directories; all volumes in a
                 directory are fixed unless -collection or -volumeId is given. Stop the volume server first: this
                 command locks the directory.
@@ -77,29 +40,32 @@ public final class FixCommand implements Command {
                 index is left unchanged. With -ignoreError the index is written anyway, and corrupt records can be
                 looked up but not read. A torn write at the end of the file, left by a crash, is not corruption.
 
-                Exits with 0 if every index was rebuilt, and 1 otherwise.""";
-    }
+                Exits with 0 if every index was rebuilt, and 1 otherwise.""")
+            .flags(
+                    Flag.text("collection", "", "in a directory, fix only volumes in this collection"),
+                    Flag.integer("volumeId", 0, "in a directory, fix only the volume with this id; 0 for all"),
+                    VolumeFileFlags.INDEX_DIRECTORY,
+                    Flag.toggle(
+                            "includeDeleted",
+                            true,
+                            "keep index entries for deletions and for deleted or overwritten files"),
+                    Flag.toggle("ignoreError", false, "index the valid records even if the data file is corrupt"),
+                    OutputFormat.FLAG,
+                    Flag.toggle("remoteFile", false, "also fix volumes whose data is in a remote tier")
+                            .rejected("remote tiers"),
+                    Flag.toggle("ecx", false, "rebuild the index of an erasure-coded volume from its shards")
+                            .rejected(EC_REPAIR),
+                    Flag.integer("ecDataShards", 0, "number of data shards in the erasure-coded volume")
+                            .ignored(EC_REPAIR),
+                    Flag.integer("ecParityShards", 0, "number of parity shards in the erasure-coded volume")
+                            .ignored(EC_REPAIR),
+                    Flag.toggle("ecUnsafeIgnoreSidecar", false, "ignore missing checksums for an erasure-coded volume")
+                            .ignored(EC_REPAIR))
+            .takesArguments()
+            .quiet()
+            .runs(ToolRun.of(FixCommand::fix));
 
-    @Override
-    public boolean takesArguments() {
-        return true;
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> fix(invocation, tool));
-    }
+    private FixCommand() {}
 
     private static boolean fix(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         OutputFormat format = OutputFormat.of(invocation);

@@ -1,14 +1,11 @@
 package dev.kelpfs.cli.scaffold;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -17,71 +14,43 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The {@code weed scaffold} command. Source: docs/protocol/command-line.md, Other commands. */
-public final class ScaffoldCommand implements Command {
+public final class ScaffoldCommand {
     /** Names of the sample configuration files that {@code -config} accepts. */
     static final List<String> SAMPLES = List.of(
             "filer", "notification", "replication", "security", "master", "volume", "shell", "credential", "admin");
 
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("config", "filer", "configuration file to generate: " + String.join(", ", SAMPLES)),
-            Flag.text("output", "", "output directory; empty prints to stdout")));
-
-    @Override
-    public String name() {
-        return "scaffold";
-    }
-
-    @Override
-    public String example() {
-        return "-config=security -output=/etc/seaweedfs";
-    }
-
-    @Override
-    public String summary() {
-        return "print sample configuration files";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("scaffold", "print sample configuration files")
+            .example("-config=security -output=/etc/seaweedfs")
+            .description("""
                 Prints a sample configuration file with every supported key, its default and its purpose, or writes it
                 to a directory, which is created if missing. An existing file is not overwritten.
 
                 Servers look for these files in -config_dir, the working directory, $HOME/.seaweedfs,
-                /usr/local/etc/seaweedfs and /etc/seaweedfs.""";
-    }
+                /usr/local/etc/seaweedfs and /etc/seaweedfs.""")
+            .flags(
+                    Flag.text("config", "filer", "configuration file to generate: " + String.join(", ", SAMPLES)),
+                    Flag.text("output", "", "output directory; empty prints to stdout"))
+            .quiet()
+            .runs(ToolRun.of(ScaffoldCommand::run));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private ScaffoldCommand() {}
 
-    @Override
-    public boolean isQuiet() {
+    private static boolean run(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
+        String name = invocation.flags().text("config");
+        if (!SAMPLES.contains(name)) {
+            throw new InvalidArgumentsException("need a valid -config option: one of " + String.join(", ", SAMPLES));
+        }
+        String directory = invocation.flags().text("output");
+        if (directory.isEmpty()) {
+            invocation.context().out().print(sample(name));
+        } else {
+            Path file = LocalPath.of(directory).resolve(name + ".toml");
+            if (Files.exists(file)) throw new IOException(file + " already exists; move it, or omit -output");
+            Files.createDirectories(LocalPath.of(directory));
+            Files.writeString(file, sample(name));
+            tool.printMessage("wrote " + file.toAbsolutePath().normalize());
+        }
         return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> {
-            String name = invocation.flags().text("config");
-            if (!SAMPLES.contains(name)) {
-                throw new InvalidArgumentsException(
-                        "need a valid -config option: one of " + String.join(", ", SAMPLES));
-            }
-            String directory = invocation.flags().text("output");
-            if (directory.isEmpty()) {
-                invocation.context().out().print(sample(name));
-            } else {
-                Path file = LocalPath.of(directory).resolve(name + ".toml");
-                if (Files.exists(file)) throw new IOException(file + " already exists; move it, or omit -output");
-                Files.createDirectories(LocalPath.of(directory));
-                Files.writeString(file, sample(name));
-                tool.printMessage("wrote " + file.toAbsolutePath().normalize());
-            }
-            return true;
-        });
     }
 
     /** Returns the text of one of the {@link #SAMPLES}. */

@@ -3,6 +3,7 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.TextFileReader;
+import dev.kelpfs.flags.SettingSource;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.s3.notification.EventTarget;
 import dev.kelpfs.s3.notification.EventTargets;
@@ -62,7 +63,7 @@ final class EventQueues implements EventTargets {
     private static List<URI> endpoints(TargetDefinition definition) throws ConfigurationException {
         List<String> addresses = definition.kind().equals("webhook")
                 ? List.of(definition.setting("endpoint"))
-                : S3Settings.items(definition.setting("hosts")).stream()
+                : SettingSource.split(definition.setting("hosts")).stream()
                         .map(host -> "http://" + host)
                         .toList();
         List<URI> endpoints = new ArrayList<>();

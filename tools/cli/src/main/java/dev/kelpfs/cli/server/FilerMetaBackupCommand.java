@@ -11,62 +11,48 @@ import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.StoreMigration;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 /** The {@code weed filer.meta.backup} command. Source: docs/protocol/command-line.md, Commands. */
-public final class FilerMetaBackupCommand implements Command {
+public final class FilerMetaBackupCommand {
     private static final String PARTIAL_BACKUP = "partial metadata backup";
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "address of the filer to back up"),
-            Flag.text("config", "", "file in filer.toml format that configures the backup store"),
-            Flag.text("defaultStoreDir", ".", "backup directory, if the -config file does not configure a database"),
-            Flag.text("filerDir", "/", "filer directory to back up").rejected(PARTIAL_BACKUP),
-            Flag.text("includePrefixes", "", "back up only these directories").rejected(PARTIAL_BACKUP),
-            Flag.text("excludePrefixes", "", "exclude these directories").rejected(PARTIAL_BACKUP),
-            Flag.toggle("restart", false, "redo the full copy")
-                    .rejected("way to redo the copy in the same store (use an empty store)")));
 
-    @Override
-    public String name() {
-        return "filer.meta.backup";
-    }
-
-    @Override
-    public String example() {
-        return "-filer=localhost:8888 -config=/etc/seaweedfs/backup_filer.toml";
-    }
-
-    @Override
-    public String summary() {
-        return "continuously back up a filer's metadata to another store";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "filer.meta.backup", "continuously back up a filer's metadata to another store")
+            .example("-filer=localhost:8888 -config=/etc/seaweedfs/backup_filer.toml")
+            .description("""
                 Copies all of a filer's metadata to the store configured by -config, then follows changes until stopped.
                 File data is not copied; it stays on the volume servers. If the filer is lost, start a new one with that
                 file as its filer.toml to recover all metadata. The backup holds the keys of encrypted files, so protect
-                it like the filer's own store.""";
-    }
+                it like the filer's own store.""")
+            .flags(
+                    Flag.text("filer", "localhost:8888", "address of the filer to back up"),
+                    Flag.text("config", "", "file in filer.toml format that configures the backup store"),
+                    Flag.text(
+                            "defaultStoreDir",
+                            ".",
+                            "backup directory, if the -config file does not configure a database"),
+                    Flag.text("filerDir", "/", "filer directory to back up").rejected(PARTIAL_BACKUP),
+                    Flag.text("includePrefixes", "", "back up only these directories")
+                            .rejected(PARTIAL_BACKUP),
+                    Flag.text("excludePrefixes", "", "exclude these directories")
+                            .rejected(PARTIAL_BACKUP),
+                    Flag.toggle("restart", false, "redo the full copy")
+                            .rejected("way to redo the copy in the same store (use an empty store)"))
+            .runs(FilerMetaBackupCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private FilerMetaBackupCommand() {}
 
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
+    private static ExitCode run(Invocation invocation) throws StartException {
         Path file = LocalPath.of(invocation.flags().text("config"));
         if (!Files.isRegularFile(file))
             throw new StartException("-config must be a file in filer.toml format, got \"" + file + "\"");
         StoreMigration.Target target =
                 TargetStore.of(invocation.context(), file, invocation.flags().text("defaultStoreDir"));
-        ToolRun tool = new ToolRun(invocation, name());
+        ToolRun tool = new ToolRun(invocation);
         return tool.run(() -> follow(invocation, tool, target));
     }
 

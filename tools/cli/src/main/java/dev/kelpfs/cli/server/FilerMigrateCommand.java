@@ -14,7 +14,6 @@ import dev.kelpfs.filer.copy.MetadataCopy;
 import dev.kelpfs.filer.copy.MetadataCopy.Verdict;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.progress.Progress;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,39 +23,15 @@ import java.time.Duration;
 import java.util.List;
 
 /** The {@code weed filer.migrate} command. Specific to Kelp. */
-public final class FilerMigrateCommand implements Command {
+public final class FilerMigrateCommand {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
     /** Minimum time without changes before the filer is considered to have no writers. */
     private static final Duration QUIET_PERIOD = Duration.ofSeconds(5);
 
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("filer", "localhost:8888", "address of the running source filer"),
-            Flag.text("to", "", "directory containing the filer.toml that configures the new store"),
-            Flag.toggle(
-                    "final", false, "all writers are stopped: copy the last changes, verify the new store and exit"),
-            Flag.text(
-                    "defaultStoreDir",
-                    ".",
-                    "directory for the new store, if filer.toml does not configure a database")));
-
-    @Override
-    public String name() {
-        return "filer.migrate";
-    }
-
-    @Override
-    public String example() {
-        return "-filer=localhost:8888 -to=/etc/seaweedfs/new";
-    }
-
-    @Override
-    public String summary() {
-        return "migrate a running filer's metadata to another store";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "filer.migrate", "migrate a running filer's metadata to another store")
+            .example("-filer=localhost:8888 -to=/etc/seaweedfs/new")
+            .description("""
                 Copies all metadata to the store configured by another filer.toml, then follows changes until stopped.
                 The filer stays online. If interrupted, rerun the command to resume.
 
@@ -65,22 +40,25 @@ public final class FilerMigrateCommand implements Command {
                 receive changes that the old one accepts after the verification.
 
                 Exits with 0 only if -final verified the new store and the filer had no changes for at least 5 seconds,
-                with 2 if changes may be missing, and with 1 if the copy failed.""";
-    }
+                with 2 if changes may be missing, and with 1 if the copy failed.""")
+            .flags(
+                    Flag.text("filer", "localhost:8888", "address of the running source filer"),
+                    Flag.text("to", "", "directory containing the filer.toml that configures the new store"),
+                    Flag.toggle(
+                            "final",
+                            false,
+                            "all writers are stopped: copy the last changes, verify the new store and exit"),
+                    Flag.text(
+                            "defaultStoreDir",
+                            ".",
+                            "directory for the new store, if filer.toml does not configure a database"))
+            .quiet()
+            .runs(FilerMigrateCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private FilerMigrateCommand() {}
 
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
+    private static ExitCode run(Invocation invocation) throws StartException {
+        ToolRun tool = new ToolRun(invocation);
         StoreMigration.Target target = target(invocation);
         boolean[] isEqual = new boolean[1];
         ExitCode code = tool.run(() -> {

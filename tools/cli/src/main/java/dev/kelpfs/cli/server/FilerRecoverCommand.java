@@ -20,7 +20,6 @@ import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.FilerKeys;
 import dev.kelpfs.filer.replication.ForcedRecovery;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import java.io.BufferedReader;
@@ -33,53 +32,32 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** The {@code weed filer.recover} command. Specific to Kelp. Source: docs/filer-stores.md, Losing a majority. */
-public final class FilerRecoverCommand implements Command {
+public final class FilerRecoverCommand {
     private static final String CONFIRMATION = "yes";
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            ClusterFlags.MASTER,
-            Flag.text("defaultStoreDir", ".", "directory of the stopped filer's store, as passed to weed filer"),
-            Flag.text("filerGroup", "", "the filer's group, as passed to weed filer"),
-            Flag.toggle("yes", false, "do not ask for confirmation")));
 
-    @Override
-    public String name() {
-        return "filer.recover";
-    }
-
-    @Override
-    public String example() {
-        return "-master=localhost:9333 -defaultStoreDir=/data";
-    }
-
-    @Override
-    public String summary() {
-        return "recover metadata from one filer after losing the majority";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "filer.recover", "recover metadata from one filer after losing the majority")
+            .example("-master=localhost:9333 -defaultStoreDir=/data")
+            .description("""
                 Makes the store of a stopped filer the only copy of its group's metadata, and fences the other members
                 through the masters. Acknowledged changes that this store lacks are lost, so use it only if a majority of
                 the filers is permanently gone. Afterwards, start this filer, and then add filers with empty stores.
 
                 Shows the store's latest change and asks for confirmation first. If several stores survive, recover the
-                one with the latest change. The masters must be running. Fails while the group has a metadata leader.""";
-    }
+                one with the latest change. The masters must be running. Fails while the group has a metadata leader.""")
+            .flags(
+                    ClusterFlags.MASTER,
+                    Flag.text(
+                            "defaultStoreDir", ".", "directory of the stopped filer's store, as passed to weed filer"),
+                    Flag.text("filerGroup", "", "the filer's group, as passed to weed filer"),
+                    Flag.toggle("yes", false, "do not ask for confirmation"))
+            .quiet()
+            .runs(FilerRecoverCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private FilerRecoverCommand() {}
 
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
+    private static ExitCode run(Invocation invocation) throws StartException {
+        ToolRun tool = new ToolRun(invocation);
         Path store = store(invocation);
         return tool.run(() -> recover(invocation, tool, store));
     }

@@ -1,7 +1,7 @@
 package dev.kelpfs.cli.server;
 
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.flags.FlagValues;
+import dev.kelpfs.flags.SettingSource;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.SecuritySettings;
 import dev.kelpfs.serving.ServerSettings;
@@ -18,6 +18,9 @@ import java.util.function.Supplier;
  */
 record HostAddresses(String advertised, String bind, String metricsBind) {
     private static final Set<String> WILDCARD_ADDRESSES = Set.of("", "0.0.0.0", "::", "[::]");
+
+    private static final int MAX_PORT = 65_535;
+    private static final int GRPC_PORT_OFFSET = 10_000;
 
     /** Resolves the addresses from {@code -ip}, {@code -ip.bind} and {@code -metricsIp}. */
     static HostAddresses of(FlagValues flags, Supplier<String> detected) {
@@ -42,7 +45,7 @@ record HostAddresses(String advertised, String bind, String metricsBind) {
     }
 
     /** Applies a component's {@code ip.bind} override. The metrics port keeps the process-wide address. */
-    HostAddresses of(ScopedFlags component) {
+    HostAddresses of(SettingSource component) {
         String override = component.text("ip.bind");
         return override.isEmpty()
                 ? this
@@ -51,24 +54,29 @@ record HostAddresses(String advertised, String bind, String metricsBind) {
 
     /**
      * Returns the settings for a server without a gRPC port.
-     *
-     * @param metricsPort 0 for none
      */
-    ServerSettings withoutGrpc(ScopedFlags flags, int metricsPort, SecuritySettings security) throws StartException {
-        OptionalInt metrics = metricsPort == 0 ? OptionalInt.empty() : OptionalInt.of(metricsPort);
+    ServerSettings withoutGrpc(SettingSource flags, OptionalInt metrics, SecuritySettings security) {
+
         return new ServerSettings(
                 advertised, new Listeners(bind, flags.port("port"), 0, metricsBind, metrics), security);
     }
 
     /**
      * Returns the common server settings, with {@code -port} and {@code -port.grpc} from the given flags.
-     *
-     * @param metricsPort 0 for none
      */
-    ServerSettings settings(ScopedFlags flags, int metricsPort, SecuritySettings security) throws StartException {
-        int port = flags.port("port");
-        OptionalInt metrics = metricsPort == 0 ? OptionalInt.empty() : OptionalInt.of(metricsPort);
+    ServerSettings settings(SettingSource flags, OptionalInt metrics, SecuritySettings security) {
+
         return new ServerSettings(
-                advertised, new Listeners(bind, port, flags.grpcPort(port), metricsBind, metrics), security);
+                advertised, new Listeners(bind, flags.port("port"), grpcPort(flags), metricsBind, metrics), security);
+    }
+
+    /** Returns the gRPC port: the value of {@code port.grpc} if set, otherwise the HTTP port plus 10000. */
+    static int grpcPort(SettingSource flags) {
+        int httpPort = flags.port("port");
+        int port = flags.optionalPort("port.grpc").orElse(httpPort + GRPC_PORT_OFFSET);
+        if (port <= MAX_PORT) return port;
+        throw new IllegalArgumentException(flags.name("port") + "=" + httpPort
+                + " is too high for a gRPC port at +10000; choose a port of at most "
+                + (MAX_PORT - GRPC_PORT_OFFSET) + ", or set " + flags.name("port.grpc"));
     }
 }

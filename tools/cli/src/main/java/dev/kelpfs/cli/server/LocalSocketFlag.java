@@ -1,6 +1,7 @@
 package dev.kelpfs.cli.server;
 
 import dev.kelpfs.core.config.LocalPath;
+import dev.kelpfs.flags.SettingSource;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.LocalSocket;
 import dev.kelpfs.serving.ServerSettings;
@@ -18,7 +19,7 @@ final class LocalSocketFlag {
      *
      * @param name the server name used in the default path
      */
-    static ServerSettings apply(ScopedFlags flags, ServerSettings server, String name) {
+    static ServerSettings apply(SettingSource flags, ServerSettings server, String name) {
         Listeners listeners = server.listeners();
         String path = flags.text("localSocket");
         LocalSocket socket = path.isEmpty()

@@ -4,7 +4,7 @@ import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.ClientTls;
-import dev.kelpfs.master.Maintenance;
+import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
@@ -50,9 +50,9 @@ final class MaintenanceScripts implements AutoCloseable {
     private final RandomGenerator random;
     private final PeriodicTask task;
 
-    private MaintenanceScripts(Server master, Maintenance settings, ServerEnvironment environment) {
+    private MaintenanceScripts(Server master, MasterConfig config, ServerEnvironment environment) {
         this.master = master.address();
-        this.script = withLock(settings.scripts());
+        this.script = withLock(config.get(MasterConfig.SCRIPTS));
         this.channels = new RpcChannels(environment.rpc(), master.clientTls());
         this.tls = master.clientTls();
         this.clock = environment.clock();
@@ -62,19 +62,19 @@ final class MaintenanceScripts implements AutoCloseable {
                 "running master.maintenance.scripts",
                 Thread.ofVirtual().name("kelp-maintenance-scripts").factory(),
                 ticker,
-                Duration.ofMinutes(settings.sleepMinutes()),
+                Duration.ofMinutes(config.get(MasterConfig.SCRIPT_MINUTES)),
                 this::runIfLeader);
     }
 
     /** Returns the companions for a master, or none if no scripts are configured. */
-    static List<Component.Companion> of(Maintenance settings) {
-        return settings.scripts().isBlank()
+    static List<Component.Companion> of(MasterConfig config) {
+        return config.get(MasterConfig.SCRIPTS).isBlank()
                 ? List.of()
-                : List.of((server, environment) -> start(server, settings, environment));
+                : List.of((server, environment) -> start(server, config, environment));
     }
 
-    static MaintenanceScripts start(Server server, Maintenance settings, ServerEnvironment environment) {
-        MaintenanceScripts scripts = new MaintenanceScripts(server, settings, environment);
+    static MaintenanceScripts start(Server server, MasterConfig config, ServerEnvironment environment) {
+        MaintenanceScripts scripts = new MaintenanceScripts(server, config, environment);
         scripts.task.start();
         return scripts;
     }

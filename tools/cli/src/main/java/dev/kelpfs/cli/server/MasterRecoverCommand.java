@@ -12,62 +12,38 @@ import dev.kelpfs.consensus.membership.MasterRecovery;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** The {@code weed master.recover} command. Specific to Kelp. */
-public final class MasterRecoverCommand implements Command {
+public final class MasterRecoverCommand {
     private static final int MAX_PORT = 65_535;
     private static final int MAX_SKIPPED_IDS = 100_000_000;
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("mdir", "", "-mdir of the stopped master; for weed server, its -dir"),
-            Flag.integer("port", 9333, "HTTP port of the stopped master"),
-            Flag.integer(
-                    "skipVolumeIds",
-                    MasterRecovery.SKIPPED_VOLUME_IDS,
-                    "volume ids to skip; must exceed the number of volumes created since the state was current")));
 
-    @Override
-    public String name() {
-        return "master.recover";
-    }
-
-    @Override
-    public String example() {
-        return "-mdir=/data -port=9333";
-    }
-
-    @Override
-    public String summary() {
-        return "recover a cluster from one master's state, or from a backup of it";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "master.recover", "recover a cluster from one master's state, or from a backup of it")
+            .example("-mdir=/data -port=9333")
+            .description("""
                 Run this on a stopped master after restoring its directory from a backup, or when a majority of the
                 masters has permanently lost its state. The master becomes the only member, and volume ids and file keys
                 skip ahead so that none is assigned twice. Then start it with its usual flags, and the other masters
-                with empty directories. Run it on one master only.""";
-    }
+                with empty directories. Run it on one master only.""")
+            .flags(
+                    Flag.text("mdir", "", "-mdir of the stopped master; for weed server, its -dir"),
+                    Flag.integer("port", 9333, "HTTP port of the stopped master"),
+                    Flag.integer(
+                            "skipVolumeIds",
+                            MasterRecovery.SKIPPED_VOLUME_IDS,
+                            "volume ids to skip; must exceed the number of volumes created since the state was current"))
+            .quiet()
+            .runs(MasterRecoverCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private MasterRecoverCommand() {}
 
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
+    private static ExitCode run(Invocation invocation) throws StartException {
+        ToolRun tool = new ToolRun(invocation);
         ProcessContext context = invocation.context();
         return tool.run(() -> {
             String directory = invocation.flags().text("mdir");

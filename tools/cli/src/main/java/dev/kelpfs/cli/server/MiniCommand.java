@@ -1,12 +1,11 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -15,13 +14,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The {@code weed mini} command: {@code weed server} with everything enabled. Source: docs/protocol/command-line.md,
  * weed mini.
  */
-public final class MiniCommand implements ServingCommand {
+public final class MiniCommand {
     private static final int GRPC_PORT_OFFSET = 10_000;
     private static final int PORT_ATTEMPTS = 100;
     private static final int MIN_VOLUME_MEBIBYTES = 64;
@@ -42,9 +40,37 @@ public final class MiniCommand implements ServingCommand {
             "none",
             "volume.port",
             "9340");
-    private static final FlagTable FLAGS = FlagTable.of(flagList());
 
-    private final ServerCommand server = new ServerCommand();
+    public static final Command COMMAND = Command.named("mini", "run everything in one process on a single machine")
+            .example("-dir=./data")
+            .description("""
+                Starts a master, a volume server, a filer, an S3 gateway, a WebDAV server and the console with
+                single-machine defaults, and prints their addresses, an S3 access key and a console login link. They
+                listen only on localhost unless -ip or -ip.bind=0.0.0.0 is given. If a default port is in use, the next
+                free one is chosen. All data is stored in -dir, or in ./data when run from the installation directory;
+                weed server -filer -s3 can use the same data later.""")
+            .flags(MiniCommand::flagList)
+            .commonFlags(
+                    "dir",
+                    "ip",
+                    "ip.bind",
+                    "bucket",
+                    "s3.port",
+                    "s3.config",
+                    "filer.port",
+                    "master.port",
+                    "volume.port")
+            .runs(new Servers(ServerCommand.FILES, ServerCommand::roles, MiniCommand::components));
+
+    private MiniCommand() {}
+
+    private static List<Component> components(ServerSetup setup) throws StartException {
+        Invocation given = setup.invocation();
+        FlagValues flags = given.flags().withDefaults(machineDefaults(given.flags(), given.context()));
+        Invocation completed =
+                new Invocation(given.command(), given.global(), flags, given.arguments(), given.context());
+        return ServerCommand.components(new ServerSetup(completed, setup.configuration()));
+    }
 
     private static List<Flag> flagList() {
         List<Flag> flags = new ArrayList<>();
@@ -69,60 +95,6 @@ public final class MiniCommand implements ServingCommand {
         flags.add(Flag.text("admin.master", "", "")
                 .rejected("option to point this console at another cluster (see weed admin)"));
         return flags;
-    }
-
-    @Override
-    public String name() {
-        return "mini";
-    }
-
-    @Override
-    public String example() {
-        return "-dir=./data";
-    }
-
-    @Override
-    public String summary() {
-        return "run everything in one process on a single machine";
-    }
-
-    @Override
-    public String description() {
-        return """
-                Starts a master, a volume server, a filer, an S3 gateway, a WebDAV server and the console with
-                single-machine defaults, and prints their addresses, an S3 access key and a console login link. They
-                listen only on localhost unless -ip or -ip.bind=0.0.0.0 is given. If a default port is in use, the next
-                free one is chosen. All data is stored in -dir, or in ./data when run from the installation directory;
-                weed server -filer -s3 can use the same data later.""";
-    }
-
-    @Override
-    public List<String> commonFlags() {
-        return List.of(
-                "dir", "ip", "ip.bind", "bucket", "s3.port", "s3.config", "filer.port", "master.port", "volume.port");
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public List<String> files() {
-        return server.files();
-    }
-
-    @Override
-    public Set<String> roles(FlagValues flags) throws StartException {
-        return server.roles(flags);
-    }
-
-    @Override
-    public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
-        FlagValues flags = invocation.flags().withDefaults(machineDefaults(invocation.flags(), invocation.context()));
-        return server.components(
-                new Invocation(invocation.global(), flags, invocation.arguments(), invocation.context()),
-                configuration);
     }
 
     /** Returns the defaults that depend on this machine. */

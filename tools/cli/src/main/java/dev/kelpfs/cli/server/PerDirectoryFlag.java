@@ -1,7 +1,11 @@
 package dev.kelpfs.cli.server;
 
-import dev.kelpfs.cli.command.StartException;
+import dev.kelpfs.core.DiskType;
+import dev.kelpfs.flags.SettingSource;
+import dev.kelpfs.volume.DataDirectorySettings;
 import dev.kelpfs.volume.DataDirectorySettings.MinFree;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -34,46 +38,67 @@ final class PerDirectoryFlag {
             Map.entry("tib", 1L << 40),
             Map.entry("ti", 1L << 40));
 
-    private final int directories;
+    private PerDirectoryFlag() {}
 
-    PerDirectoryFlag(int directories) {
-        this.directories = directories;
+    /**
+     * Returns the settings of each directory.
+     *
+     * @throws IllegalArgumentException if a flag is invalid; the message names it
+     */
+    static List<DataDirectorySettings> settings(SettingSource flags, List<Path> paths) {
+        String minFreeFlag = flags.text("minFreeSpace").isEmpty() ? "minFreeSpacePercent" : "minFreeSpace";
+        List<String> max = values(flags, "max", paths.size());
+        List<String> disk = values(flags, "disk", paths.size());
+        List<String> tags = values(flags, "tags", paths.size());
+        List<String> minFree = values(flags, minFreeFlag, paths.size());
+        List<DataDirectorySettings> directories = new ArrayList<>();
+        for (int i = 0; i < paths.size(); i++) {
+            directories.add(new DataDirectorySettings(
+                    paths.get(i),
+                    new DiskType(disk.get(i)),
+                    count(flags.name("max"), max.get(i)),
+                    minFree(flags.name(minFreeFlag), minFree.get(i)),
+                    tags(tags.get(i))));
+        }
+        return directories;
     }
 
     /**
      * Returns one value per directory.
      *
-     * @throws StartException if the number of values is neither one nor the number of directories
+     * @throws IllegalArgumentException if the number of values is neither one nor the number of directories
      */
-    List<String> values(String flag, String text) throws StartException {
+    private static List<String> values(SettingSource flags, String name, int directories) {
+        String flag = flags.name(name);
+        String text = flags.text(name);
         List<String> values =
                 Arrays.stream(text.split(",", -1)).map(String::strip).toList();
         if (values.size() == directories) return values;
         if (values.size() == 1) return Collections.nCopies(directories, values.getFirst());
-        throw new StartException("-" + flag + "=" + text + " has " + values.size() + " values for " + directories
+        throw new IllegalArgumentException(flag + "=" + text + " has " + values.size() + " values for " + directories
                 + (directories == 1 ? " directory" : " directories") + "; specify a single value or one per directory");
     }
 
-    static int count(String flag, String text) throws StartException {
+    private static int count(String flag, String text) {
         try {
             int count = Integer.parseInt(text);
             if (count >= 0) return count;
         } catch (NumberFormatException e) {
-            throw new StartException("-" + flag + " must be numeric, got \"" + text + "\"", e);
+            throw new IllegalArgumentException(flag + " must be numeric, got \"" + text + "\"", e);
         }
-        throw new StartException("-" + flag + " must not be negative, got " + text);
+        throw new IllegalArgumentException(flag + " must not be negative, got " + text);
     }
 
     /**
      * Parses a free space threshold. A number up to 100 without a unit is a percentage; any other value is a size in
      * bytes.
      */
-    static MinFree minFree(String flag, String text) throws StartException {
+    private static MinFree minFree(String flag, String text) {
         Matcher size = SIZE.matcher(text.endsWith("%") ? text.substring(0, text.length() - 1) : text);
         Long unit = size.matches() ? BYTES_PER_UNIT.get(size.group(2).toLowerCase(Locale.ROOT)) : null;
         if (unit == null) {
-            throw new StartException(
-                    "-" + flag + " must be a percentage up to 100 or a size such as 10GiB, got \"" + text + "\"");
+            throw new IllegalArgumentException(
+                    flag + " must be a percentage up to 100 or a size such as 10GiB, got \"" + text + "\"");
         }
         // Avoid BigDecimal, which takes a few milliseconds to load on every start. A double is exact up to 8 PiB.
         double number = Double.parseDouble(size.group(1));
@@ -81,12 +106,12 @@ final class PerDirectoryFlag {
         if (percent) return new MinFree(number, 0);
         double bytes = number * unit;
         if (bytes >= Long.MAX_VALUE) {
-            throw new StartException("-" + flag + "=" + text + " is too large");
+            throw new IllegalArgumentException(flag + "=" + text + " is too large");
         }
         return new MinFree(0, (long) bytes);
     }
 
-    static List<String> tags(String text) {
+    private static List<String> tags(String text) {
         return Arrays.stream(text.split(":"))
                 .map(String::strip)
                 .filter(tag -> !tag.isEmpty())

@@ -1,93 +1,177 @@
 package dev.kelpfs.cli.server;
 
-import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.serving.SecuritySettings;
+import dev.kelpfs.flags.SettingSource;
+import dev.kelpfs.identity.AccessKey;
+import dev.kelpfs.identity.Identities;
+import dev.kelpfs.identity.Identity;
+import dev.kelpfs.s3.S3Config;
+import dev.kelpfs.s3.S3Keys;
+import dev.kelpfs.s3.S3Server;
+import dev.kelpfs.s3.encryption.KeySource;
+import dev.kelpfs.s3.kms.KmsSection;
+import dev.kelpfs.serving.Server;
+import dev.kelpfs.serving.ServerSettings;
+import java.io.PrintStream;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The {@code weed s3} command. Source: docs/protocol/command-line.md, weed s3. */
-public final class S3Command implements ServingCommand {
-    private static final FlagTable FLAGS = FlagTable.of(Stream.of(
-                    S3Flags.SHARED.stream()
-                            .filter(flag -> !flag.name().equals("ip.bind"))
-                            .toList(),
-                    S3Flags.STANDALONE,
-                    ProcessFlags.ALL)
-            .flatMap(List<Flag>::stream)
-            .toList());
+public final class S3Command {
+    static final String ROLE = "s3";
+    static final String PREFIX = "s3.";
+    private static final String KEY_ID = "AWS_ACCESS_KEY_ID";
+    private static final String SECRET = "AWS_SECRET_ACCESS_KEY";
+    private static final int KEY_ID_PREFIX_LENGTH = 8;
 
-    @Override
-    public String name() {
-        return "s3";
-    }
-
-    @Override
-    public String example() {
-        return "-port=8333 -filer=localhost:8888";
-    }
-
-    @Override
-    public String summary() {
-        return "start an S3 gateway for a running filer";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("s3", "start an S3 gateway for a running filer")
+            .example("-port=8333 -filer=localhost:8888")
+            .description("""
                 The gateway is stateless: buckets, objects and access keys are stored in the filer, so any number of
                 gateways can serve the same data. On first start it prints an access key; use -config to supply your
-                own. weed server -s3 runs the filer and the gateway in one process, which is faster.""";
+                own. weed server -s3 runs the filer and the gateway in one process, which is faster.""")
+            .flags(() -> ServerSetup.without("ip.bind", sharedFlags()))
+            .flags(
+                    Gateway.FILER,
+                    Flag.text("dataCenter", "", "data center of this gateway").ignored("preferred data center"),
+                    Flag.text("localFilerSocket", "", "the filer's Unix socket")
+                            .ignored("Unix socket connections to the filer"))
+            .flags(ProcessFlags.ALL)
+            .commonFlags(
+                    "filer",
+                    "ip.bind",
+                    "port",
+                    "config",
+                    "domainName",
+                    "cert.file",
+                    "key.file",
+                    "trustedProxies",
+                    "auditLogConfig",
+                    "metricsPort")
+            .runs(new Servers(List.of(), _ -> Set.of(ROLE), S3Command::components));
+
+    private S3Command() {}
+
+    /** Returns the flags that {@code weed server} and {@code weed filer} also accept, with a prefix. */
+    static List<Flag> sharedFlags() {
+        return ServerSetup.concat(
+                S3Config.flags(),
+                Flag.integer("port", 8333, "S3 gateway port"),
+                Flag.integer("port.grpc", 0, "gRPC port; 0 uses the HTTP port plus 10000"),
+                Flag.text(
+                        "ip.bind",
+                        "",
+                        "host name or address for the gateway to listen on; defaults to that of the other servers"),
+                Flag.text(
+                        "localSocket",
+                        "",
+                        "Unix socket for local HTTP access; defaults to /tmp/seaweedfs-s3-<port>.sock"),
+                Flag.text(
+                        "config",
+                        "",
+                        "JSON file of identities and their access keys; if omitted, the identities stored in the filer"
+                                + " apply"),
+                Flag.text("iam.config", "", "configuration file for roles and identity providers")
+                        .rejected("configuration file for roles and identity providers (use -s3.config)"),
+                Flag.toggle("allowEmptyFolder", true, "accepted for compatibility")
+                        .ignored("option for empty folder handling"),
+                Flag.integer("cacheCapacityMB", 0, "read cache size").ignored("read cache"),
+                Flag.integer("port.iceberg", 8181, "Iceberg catalog port").ignored("table catalogs"),
+                Flag.integer("port.lance", 9101, "Lance catalog port").ignored("table catalogs"),
+                Flag.text("iceberg.credentialRole", "", "role for Iceberg catalog credentials")
+                        .notSecret()
+                        .ignored("table catalogs"),
+                Flag.integer("iceberg.credentialDurationSeconds", 3600, "lifetime of Iceberg catalog credentials")
+                        .notSecret()
+                        .ignored("table catalogs"));
     }
 
-    @Override
-    public List<String> commonFlags() {
-        return List.of(
-                "filer",
-                "ip.bind",
-                "port",
+    private static List<Component> components(ServerSetup setup) throws StartException {
+        return gateway(setup, config(setup.flags(), setup.server())).standalone(setup);
+    }
+
+    /** Returns the settings of a gateway that shares its process with a filer. */
+    static S3Config config(ServerSetup setup, HostAddresses hosts) throws StartException {
+        SettingSource flags = setup.flags(PREFIX);
+        return config(flags, hosts.of(flags).settings(flags, OptionalInt.empty(), setup.security()));
+    }
+
+    private static S3Config config(SettingSource flags, ServerSettings server) throws StartException {
+        return ServerSetup.read(new S3Config(LocalSocketFlag.apply(flags, server, ROLE), identities(flags)), flags)
+                .with(S3Config.ENCRYPTION, encryption(flags))
+                .with(S3Config.EVENTS, new EventQueues(flags.files()));
+    }
+
+    /** Returns the encryption settings. The KMS may also be configured in the identities file, as in SeaweedFS. */
+    private static KeySource encryption(SettingSource flags) throws StartException {
+        try {
+            KeySource source = S3Keys.encryption(flags.configuration(), flags.files());
+            Optional<String> json = flags.file("config", text -> text);
+            if (source.service().isPresent() || json.isEmpty()) return source;
+            return source.withService(KmsSection.read(json.get(), flags.files()));
+        } catch (ConfigurationException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /** Returns the S3 gateway's identities, which all gateways beside a filer share. */
+    static Identities sharedIdentities(ServerSetup setup) {
+        return identities(setup.flags(PREFIX));
+    }
+
+    /** Returns the identities in {@code -config} and the environment. Source: docs/protocol/s3.md, Identities. */
+    static Identities identities(SettingSource flags) {
+        Optional<Identities> configured = flags.file(
                 "config",
-                "domainName",
-                "cert.file",
-                "key.file",
-                "trustedProxies",
-                "auditLogConfig",
-                "metricsPort");
+                json -> Identities.parse(json, name -> flags.environment().getOrDefault(name, "")));
+        return withEnvironment(configured.orElse(Identities.NONE), flags);
     }
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
+    /** Adds an administrator with the access key from the environment, if one is set. */
+    static Identities withEnvironment(Identities identities, SettingSource flags) {
+        String id = flags.environment().getOrDefault(KEY_ID, "");
+        String secret = flags.environment().getOrDefault(SECRET, "");
+        if (id.isEmpty() || secret.isEmpty()) return identities;
+        String name = "admin-" + id.substring(0, Math.min(KEY_ID_PREFIX_LENGTH, id.length()));
+        return identities.with(new AccessKey(id, secret), Identity.administrator(name));
     }
 
-    @Override
-    public List<String> files() {
-        return List.of();
+    static Gateway gateway(ServerSetup setup, S3Config config) {
+        PrintStream out = setup.context().out();
+        return new Gateway(
+                "S3 gateway",
+                ROLE,
+                context -> started(S3Server.start(config, context.files(), context.environment()), config, out),
+                filers -> context -> started(S3Server.start(config, filers, context.environment()), config, out));
     }
 
-    @Override
-    public Set<String> roles(FlagValues flags) {
-        return Set.of(S3Settings.ROLE);
+    /** Prints a newly generated access key to the terminal, keeping it out of the log. */
+    private static Server started(S3Server gateway, S3Config config, PrintStream out) {
+        gateway.firstKey().ifPresent(key -> {
+            out.print("S3 is ready. To use it, paste this:\n" + access(key, url(gateway.server(), config)));
+            out.flush();
+        });
+        return gateway.server();
     }
 
-    @Override
-    public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
-        ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
-        SecuritySettings security = ServerConfiguration.security(configuration, flags.text("whiteList"));
-        HostAddresses hosts =
-                HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
-        return List.of(S3Settings.component(
-                S3Settings.config(
-                        flags,
-                        configuration,
-                        invocation.context(),
-                        hosts.settings(flags, flags.optionalPort("metricsPort"), security)),
-                GatewayFilers.of(flags),
-                invocation.context().out()));
+    static String url(Server gateway, S3Config config) {
+        return (isSecure(config) ? "https://" : "http://") + gateway.address().http();
+    }
+
+    /** Returns whether the main port uses TLS. */
+    static boolean isSecure(S3Config config) {
+        return config.get(S3Config.HTTPS).filter(https -> https.port() == 0).isPresent();
+    }
+
+    private static String access(AccessKey key, String url) {
+        return "  export " + KEY_ID + "=" + key.id() + "\n"
+                + "  export " + SECRET + "=" + key.secret() + "\n"
+                + "  export AWS_DEFAULT_REGION=us-east-1 AWS_ENDPOINT_URL=" + url + "\n"
+                + "  aws s3 mb s3://first-bucket\n";
     }
 }

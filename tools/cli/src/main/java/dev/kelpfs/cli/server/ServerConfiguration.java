@@ -29,7 +29,7 @@ final class ServerConfiguration {
     /** Roles that receive HTTP requests from other servers. */
     private static final Set<String> HTTP_PEER_ROLES = Set.of("master", "volume", "filer");
     /** Roles that use gRPC only as clients. */
-    private static final Set<String> WITHOUT_GRPC = Set.of(WebDavSettings.ROLE, SftpSettings.ROLE, AdminSettings.ROLE);
+    private static final Set<String> WITHOUT_GRPC = Set.of(WebDavCommand.ROLE, SftpCommand.ROLE, AdminCommand.ROLE);
 
     private static final Duration DEFAULT_REFRESH_INTERVAL = Duration.ofHours(5);
 
@@ -159,7 +159,7 @@ final class ServerConfiguration {
     }
 
     private ServerTls tlsOf(String role) throws ConfigurationException {
-        if (role.equals(AdminSettings.ROLE)) return tls.withoutGrpc(role);
+        if (role.equals(AdminCommand.ROLE)) return tls.withoutGrpc(role);
         return WITHOUT_GRPC.contains(role) ? tls.withoutPorts() : tls.server(role);
     }
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
@@ -7,6 +8,8 @@ import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.logging.Severity;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.filer.cluster.Cluster;
+import dev.kelpfs.flags.Flag;
+import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.http.HttpRuntime;
 import dev.kelpfs.rpc.ProcessFlags;
 import dev.kelpfs.rpc.RpcRuntime;
@@ -16,11 +19,14 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,8 +44,10 @@ final class ServerProcess implements AutoCloseable {
     private static final int RPC_LOOPS = 2;
     private static final Duration STOP_POLL_INTERVAL = Duration.ofSeconds(2);
 
+    private static final Pattern FLAG = Pattern.compile("(?<![\\w./-])-([a-zA-Z][\\w.]*\\w)");
+
     private final ProcessContext context;
-    private final ServingCommand command;
+    private final Command command;
     private final ServerConfiguration configuration;
     private final String whiteList;
     private final ProcessFlags flags;
@@ -69,7 +77,7 @@ final class ServerProcess implements AutoCloseable {
      */
     private ServerProcess(
             ProcessContext context,
-            ServingCommand command,
+            Command command,
             ServerConfiguration configuration,
             String whiteList,
             ProcessFlags flags) {
@@ -85,19 +93,29 @@ final class ServerProcess implements AutoCloseable {
     }
 
     /** Starts a command's servers, and blocks until a stop is requested and they have shut down. */
-    static ExitCode run(ServingCommand command, Invocation invocation) throws StartException {
-        ServerConfiguration configuration =
-                ServerConfiguration.read(invocation, command.files(), command.roles(invocation.flags()));
+    static ExitCode run(Servers servers, Invocation invocation) throws StartException {
+        ServerConfiguration configuration = ServerConfiguration.read(
+                invocation, servers.files(), servers.roles().of(invocation.flags()));
+        Command command = invocation.command();
+        ServerSetup setup = new ServerSetup(invocation, configuration.initial());
         try (ServerProcess process = new ServerProcess(
                 invocation.context(),
                 command,
                 configuration,
-                command.whiteList(invocation.flags()),
+                setup.whiteList(),
                 ReportedFlags.of(command.name(), invocation))) {
             // Validate all settings before starting any server, so that an invalid flag for one server does not leave
             // another server's files behind.
-            process.start(command.components(invocation, configuration.initial()));
+            process.start(components(servers, setup));
             return process.awaitStop();
+        }
+    }
+
+    static List<Component> components(Servers servers, ServerSetup setup) throws StartException {
+        try {
+            return servers.components().of(setup);
+        } catch (IllegalArgumentException e) {
+            throw new StartException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -193,8 +211,23 @@ final class ServerProcess implements AutoCloseable {
     }
 
     private StartException startFailure(Component component, Exception failure) {
-        String reason = ScopedFlags.rename(String.valueOf(failure.getMessage()), component.role(), command.flags());
+        String reason = rename(String.valueOf(failure.getMessage()), component.role(), command.flags());
         return new StartException("failed to start the " + component.kind() + ": " + reason, failure);
+    }
+
+    /**
+     * Rewrites the flag names in a server's message to match the running command. For example, a volume server's
+     * {@code -port} becomes {@code -volume.port} in {@code weed server}.
+     *
+     * @param role the server's role, which is the flag prefix
+     * @param flags the running command's flags
+     */
+    static String rename(String message, String role, FlagTable flags) {
+        Set<String> known = flags.flags().stream().map(Flag::name).collect(Collectors.toSet());
+        return FLAG.matcher(message).replaceAll(found -> {
+            String prefixed = role + "." + found.group(1);
+            return known.contains(found.group(1)) || !known.contains(prefixed) ? found.group() : "-" + prefixed;
+        });
     }
 
     private void runWithFailover(RunningComponent filer, List<RunningComponent> gateways) throws StartException {

@@ -37,7 +37,7 @@ final class StandbyFiler implements AutoCloseable {
 
     /** Returns the filer. Its start throws {@link DatabaseInUseException} while another filer owns the store. */
     Component component() {
-        if (config.database().isEmpty())
+        if (config.get(FilerConfig.DATABASE).isEmpty())
             return new Component(FilerCommand.ROLE, FilerCommand.ROLE, ServerFactory.filer(config, () -> {}));
         return new Component(FilerCommand.ROLE, FilerCommand.ROLE, this::start, List.of(), Optional.of(this));
     }

@@ -74,7 +74,7 @@ final class StartMessage {
         Map<String, String> labels = new LinkedHashMap<>();
         labels.put("S3 gateway", "S3");
         labels.put("filer", "files");
-        labels.put(AdminSettings.KIND, "console");
+        labels.put(AdminCommand.KIND, "console");
         labels.put("WebDAV server", "WebDAV");
         labels.put("SFTP server", "SFTP");
         labels.put("master", "master");

@@ -1,74 +1,56 @@
 package dev.kelpfs.cli.server;
 
-import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.flags.FlagValues;
+import dev.kelpfs.flags.SettingSource;
 import dev.kelpfs.identity.Identities;
-import dev.kelpfs.serving.SecuritySettings;
+import dev.kelpfs.serving.ServerSettings;
+import dev.kelpfs.webdav.WebDavConfig;
+import dev.kelpfs.webdav.WebDavServer;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The {@code weed webdav} command. Source: docs/protocol/command-line.md, weed webdav. */
-public final class WebDavCommand implements ServingCommand {
-    private static final FlagTable FLAGS =
-            FlagTable.of(Stream.of(WebDavFlags.SHARED, WebDavFlags.STANDALONE, ProcessFlags.ALL)
-                    .flatMap(List<Flag>::stream)
-                    .toList());
+public final class WebDavCommand {
+    static final String ROLE = "webdav";
+    static final String PREFIX = "webdav.";
 
-    @Override
-    public String name() {
-        return "webdav";
-    }
-
-    @Override
-    public String example() {
-        return "-port=7333 -filer=localhost:8888";
-    }
-
-    @Override
-    public String summary() {
-        return "start a WebDAV server for a running filer";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("webdav", "start a WebDAV server for a running filer")
+            .example("-port=7333 -filer=localhost:8888")
+            .description("""
                 Mount http://localhost:7333/ as a network folder, or use a client such as rclone or curl. Local clients
                 need no login until identities are configured; remote clients use an S3 access key and secret key as the
-                username and password, over TLS. weed server -webdav runs the filer in the same process, which is faster.""";
+                username and password, over TLS. weed server -webdav runs the filer in the same process, which is faster.""")
+            .flags(WebDavCommand::sharedFlags)
+            .flags(Gateway.FILER)
+            .flags(ProcessFlags.ALL)
+            .runs(new Servers(List.of(), _ -> Set.of(ROLE), WebDavCommand::components));
+
+    private WebDavCommand() {}
+
+    /** Returns the flags that {@code weed server} and {@code weed filer} also accept, with a prefix. */
+    static List<Flag> sharedFlags() {
+        return ServerSetup.concat(
+                WebDavConfig.flags(),
+                Flag.integer("port", 7333, "WebDAV server port"),
+                Flag.text("cacheDir", "", "cache directory").ignored("disk cache for WebDAV"),
+                Flag.integer("cacheCapacityMB", 0, "cache size").ignored("disk cache for WebDAV"));
     }
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
+    private static List<Component> components(ServerSetup setup) throws StartException {
+        SettingSource flags = setup.flags();
+        ServerSettings server = setup.hosts().withoutGrpc(flags, setup.metricsPort(), setup.security());
+        return gateway(flags, server, S3Command.withEnvironment(Identities.NONE, flags))
+                .standalone(setup);
     }
 
-    @Override
-    public List<String> files() {
-        return List.of();
-    }
-
-    @Override
-    public Set<String> roles(FlagValues flags) {
-        return Set.of(WebDavSettings.ROLE);
-    }
-
-    @Override
-    public List<Component> components(Invocation invocation, Configuration configuration) throws StartException {
-        ScopedFlags flags = new ScopedFlags(invocation.flags(), "");
-        SecuritySettings security = ServerConfiguration.security(configuration, flags.text("whiteList"));
-        HostAddresses hosts =
-                HostAddresses.of(invocation.flags(), invocation.context().detectedHost());
-        return List.of(WebDavSettings.component(
-                WebDavSettings.config(
-                        flags,
-                        invocation.context(),
-                        hosts.withoutGrpc(flags, flags.optionalPort("metricsPort"), security),
-                        S3Settings.withEnvironment(Identities.NONE, invocation.context())),
-                GatewayFilers.of(flags)));
+    static Gateway gateway(SettingSource flags, ServerSettings server, Identities identities) throws StartException {
+        WebDavConfig config = ServerSetup.read(new WebDavConfig(server, identities), flags);
+        return new Gateway(
+                "WebDAV server",
+                ROLE,
+                context -> WebDavServer.start(config, context.files(), context.environment()),
+                filers -> context -> WebDavServer.start(config, filers, context.environment()));
     }
 }

@@ -2,8 +2,8 @@
  * Server subcommands: {@code master}, {@code volume}, and {@code server}, which runs both in one process. Start at
  * {@link dev.kelpfs.cli.server.ServerCommand}.
  *
- * <p>A server command has three parts: a flag table ({@code ...Flags}), a function that maps flags and configuration to
- * server settings ({@code ...Settings}), and a {@link dev.kelpfs.cli.server.ServingCommand} that lists the servers to
+ * <p>A server command has the flags that concern its process, such as ports, directories and masters; all other flags are
+ * declared by the server's configuration class. Its {@link dev.kelpfs.cli.server.Servers} action lists the servers to
  * start as {@link dev.kelpfs.cli.server.Component}s. {@link dev.kelpfs.cli.server.ServerProcess} owns the resources
  * shared within a process, reloads the configuration on SIGHUP, and stops everything in reverse order.
  * {@code weed server} simply has more components.

@@ -14,7 +14,6 @@ import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.shell.Shell;
@@ -31,35 +30,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** The {@code weed shell} command. Source: docs/protocol/command-line.md, Other commands. */
-public final class WeedShellCommand implements Command {
+public final class WeedShellCommand {
     private static final String DEFAULT_MASTER = "localhost:9333";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("master", "", "master addresses; defaults to the masters of -cluster, or " + DEFAULT_MASTER),
-            Flag.text("cluster", "", "cluster name in shell.toml; defaults to cluster.default"),
-            Flag.text("filerGroup", "", "filer group that commands operate on"),
-            Flag.text("filer", "", "filer address for fs commands; defaults to a filer registered with the masters"),
-            Flag.toggle("debug", false, "show log output and the addresses in use")));
-
-    @Override
-    public String name() {
-        return "shell";
-    }
-
-    @Override
-    public String example() {
-        return "-master=localhost:9333";
-    }
-
-    @Override
-    public String summary() {
-        return "run the interactive admin shell";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("shell", "run the interactive admin shell")
+            .example("-master=localhost:9333")
+            .description("""
                 On a terminal, shows a prompt with tab completion and history; "help" lists the commands.
                 Otherwise, reads commands from stdin, one per line or separated by semicolons:
 
@@ -67,21 +44,25 @@ public final class WeedShellCommand implements Command {
 
                 A failed command prints an error to stderr and does not stop later commands. Exits with 0 if all commands
                 succeeded, otherwise 1. Each command waits up to 30 seconds for a master. An unresponsive server is
-                reported after 10 seconds, or after a minute if it hangs during a long-running operation.""";
-    }
+                reported after 10 seconds, or after a minute if it hangs during a long-running operation.""")
+            .flags(
+                    Flag.text(
+                            "master",
+                            "",
+                            "master addresses; defaults to the masters of -cluster, or " + DEFAULT_MASTER),
+                    Flag.text("cluster", "", "cluster name in shell.toml; defaults to cluster.default"),
+                    Flag.text("filerGroup", "", "filer group that commands operate on"),
+                    Flag.text(
+                            "filer",
+                            "",
+                            "filer address for fs commands; defaults to a filer registered with the masters"),
+                    Flag.toggle("debug", false, "show log output and the addresses in use"))
+            .quiet()
+            .runs(WeedShellCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private WeedShellCommand() {}
 
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
+    private static ExitCode run(Invocation invocation) throws StartException {
         ProcessContext context = invocation.context();
         for (String notice : FlagWarnings.of(invocation.flags())) context.err().println("weed shell: " + notice);
         Configuration configuration = configuration(invocation, "shell");

@@ -1,10 +1,8 @@
 package dev.kelpfs.cli.sync;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.configuration.ConfigurationFiles;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
@@ -13,7 +11,6 @@ import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.sync.backup.Backup;
 import dev.kelpfs.sync.backup.NamePatterns;
@@ -28,10 +25,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
-import java.util.stream.Stream;
 
 /** The {@code weed filer.backup} command. Source: docs/protocol/command-line.md, Commands. */
-public final class FilerBackupCommand implements Command {
+public final class FilerBackupCommand {
     private static final List<Flag> OWN_FLAGS = List.of(
             Flag.text("filer", "localhost:8888", "filer address"),
             Flag.text("filerPath", "/", "directory to back up"),
@@ -58,27 +54,9 @@ public final class FilerBackupCommand implements Command {
             Flag.toggle("ignore404Error", true, "no effect; see -disableErrorRetry"),
             Flag.toggle("debug", false, "print changes").ignored("change printing; see filer.meta.tail"));
 
-    private static final FlagTable FLAGS = FlagTable.of(
-            Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
-
-    @Override
-    public String name() {
-        return "filer.backup";
-    }
-
-    @Override
-    public String example() {
-        return "-filer=localhost:8888 -filerPath=/photos";
-    }
-
-    @Override
-    public String summary() {
-        return "continuously back up a filer's files";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("filer.backup", "continuously back up a filer's files")
+            .example("-filer=localhost:8888 -filerPath=/photos")
+            .description("""
                 Copies a filer's files to the sink enabled in replication.toml: first all existing files, then every change,
                 until stopped. After a restart it resumes from the saved offset. A local backup contains plain files under
                 their original names; restore them with weed filer.copy.
@@ -88,19 +66,12 @@ public final class FilerBackupCommand implements Command {
                     directory = "/backup"
 
                 A file that cannot be copied does not block the others: the error is logged and it is retried later.
-                Progress is logged every minute.""";
-    }
+                Progress is logged every minute.""")
+            .flags(OWN_FLAGS)
+            .flags(FollowerRun.FLAGS)
+            .runs(ToolRun.of(FilerBackupCommand::backUp));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> backUp(invocation, tool));
-    }
+    private FilerBackupCommand() {}
 
     private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();

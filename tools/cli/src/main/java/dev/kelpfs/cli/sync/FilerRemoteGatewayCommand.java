@@ -1,16 +1,13 @@
 package dev.kelpfs.cli.sync;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.sync.backup.NamePatterns;
 import dev.kelpfs.sync.remote.BucketGateway;
@@ -19,10 +16,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** The {@code weed filer.remote.gateway} command. Source: docs/protocol/command-line.md, Other commands. */
-public final class FilerRemoteGatewayCommand implements Command {
+public final class FilerRemoteGatewayCommand {
     private static final List<Flag> OWN_FLAGS = List.of(
             Flag.text("filer", "localhost:8888", "filer address"),
             Flag.text("createBucketAt", "", "remote storage to create buckets in; optional if only one is configured"),
@@ -37,44 +33,21 @@ public final class FilerRemoteGatewayCommand implements Command {
             Flag.text("exclude", "", "comma-separated name patterns of new buckets to skip; supports * and ?"),
             Flag.toggle("filerProxy", false, "read data through the filer"),
             Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"));
-    private static final FlagTable FLAGS = FlagTable.of(
-            Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
 
-    @Override
-    public String name() {
-        return "filer.remote.gateway";
-    }
-
-    @Override
-    public String example() {
-        return "-filer=localhost:8888 -createBucketAt=cloud1";
-    }
-
-    @Override
-    public String summary() {
-        return "create remote buckets for new buckets and write changes back to them";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "filer.remote.gateway", "create remote buckets for new buckets and write changes back to them")
+            .example("-filer=localhost:8888 -createBucketAt=cloud1")
+            .description("""
                 Creates a remote bucket for each new bucket on the filer and writes back changes in mounted buckets,
                 until stopped. It can be stopped at any time and resumes where it left off. Define remote storage with
                 remote.configure in weed shell.
 
-                Existing buckets that are not mounted are ignored. Deleting a local bucket does not delete the remote one.""";
-    }
+                Existing buckets that are not mounted are ignored. Deleting a local bucket does not delete the remote one.""")
+            .flags(OWN_FLAGS)
+            .flags(FollowerRun.FLAGS)
+            .runs(ToolRun.of(FilerRemoteGatewayCommand::follow));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> follow(invocation, tool));
-    }
+    private FilerRemoteGatewayCommand() {}
 
     private static boolean follow(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();

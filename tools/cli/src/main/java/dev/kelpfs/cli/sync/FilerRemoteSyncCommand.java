@@ -1,26 +1,22 @@
 package dev.kelpfs.cli.sync;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.sync.remote.WriteBack;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The {@code weed filer.remote.sync} command. Source: docs/protocol/command-line.md, Commands. */
-public final class FilerRemoteSyncCommand implements Command {
+public final class FilerRemoteSyncCommand {
     private static final Duration MOUNT_CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final List<Flag> OWN_FLAGS = List.of(
             Flag.text("filer", "localhost:8888", "filer address"),
@@ -30,43 +26,19 @@ public final class FilerRemoteSyncCommand implements Command {
             Flag.toggle("filerProxy", false, "read data through the filer"),
             Flag.duration("timeAgo", "0s", "start from changes this long ago instead of the saved offset"));
 
-    private static final FlagTable FLAGS = FlagTable.of(
-            Stream.concat(OWN_FLAGS.stream(), FollowerRun.FLAGS.stream()).toList());
-
-    @Override
-    public String name() {
-        return "filer.remote.sync";
-    }
-
-    @Override
-    public String example() {
-        return "-filer=localhost:8888 -dir=/buckets/photos";
-    }
-
-    @Override
-    public String summary() {
-        return "write local changes back to mounted remote storage";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named(
+                    "filer.remote.sync", "write local changes back to mounted remote storage")
+            .example("-filer=localhost:8888 -dir=/buckets/photos")
+            .description("""
                 Writes changes in a directory mounted with remote.mount back to its bucket, until it is stopped or the
                 directory is unmounted. It can be stopped at any time and catches up after a restart.
 
-                An object that another client has overwritten is not deleted.""";
-    }
+                An object that another client has overwritten is not deleted.""")
+            .flags(OWN_FLAGS)
+            .flags(FollowerRun.FLAGS)
+            .runs(ToolRun.of(FilerRemoteSyncCommand::writeBack));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> writeBack(invocation, tool));
-    }
+    private FilerRemoteSyncCommand() {}
 
     private static boolean writeBack(Invocation invocation, ToolRun tool)
             throws IOException, InvalidArgumentsException {

@@ -1,9 +1,7 @@
 package dev.kelpfs.cli.sync;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.configuration.ConfigurationFiles;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
@@ -12,7 +10,6 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.sync.backup.Backup;
 import dev.kelpfs.sync.backup.Sink;
 import dev.kelpfs.sync.backup.SinkSettings;
@@ -26,44 +23,19 @@ import java.util.List;
 import java.util.Optional;
 
 /** The {@code weed filer.replicate} command. Source: docs/protocol/command-line.md, Commands. */
-public final class FilerReplicateCommand implements Command {
-    private static final FlagTable FLAGS = FlagTable.of(FollowerRun.FLAGS);
+public final class FilerReplicateCommand {
     private static final int GRPC_PORT_OFFSET = 10_000;
     private static final String SOURCE = "source.filer";
 
-    @Override
-    public String name() {
-        return "filer.replicate";
-    }
-
-    @Override
-    public String example() {
-        return "";
-    }
-
-    @Override
-    public String summary() {
-        return "replicate file changes from a Kafka topic";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final Command COMMAND = Command.named("filer.replicate", "replicate file changes from a Kafka topic")
+            .description("""
                 Consumes the changes that a filer publishes to the topic in notification.toml and copies the files to the
                 sink enabled in replication.toml. If the filer is reachable, filer.backup does the same without Kafka and
-                also copies existing files.""";
-    }
+                also copies existing files.""")
+            .flags(FollowerRun.FLAGS)
+            .runs(ToolRun.of(FilerReplicateCommand::replicate));
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> replicate(invocation, tool));
-    }
+    private FilerReplicateCommand() {}
 
     private static boolean replicate(Invocation invocation, ToolRun tool)
             throws IOException, InvalidArgumentsException {

@@ -1,16 +1,13 @@
 package dev.kelpfs.cli.sync;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.sync.cluster.ClusterSync;
 import dev.kelpfs.sync.cluster.ClusterSync.Limits;
@@ -23,13 +20,26 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** The {@code weed filer.sync} command. Source: docs/protocol/command-line.md, Commands. */
-public final class FilerSyncCommand implements Command {
+public final class FilerSyncCommand {
     private static final int MAX_CONCURRENCY = 1024;
     private static final int DEFAULT_CONCURRENCY = 32;
     private static final String PLACEMENT =
             "placement options for this command; use filer storage rules (fs.configure)";
 
-    private static final FlagTable FLAGS = FlagTable.of(allFlags());
+    public static final Command COMMAND = Command.named(
+                    "filer.sync", "continuously sync two clusters in both directions")
+            .example("-a=filer1:8888 -b=filer2:8888")
+            .description("""
+                Replicates each cluster's changes to the other, usually within a second, until stopped. It can run on any
+                host and be stopped at any time; it resumes from the saved offset. If a file was changed in both
+                clusters, the last write wins.
+
+                A file that cannot be copied does not block the others: the error is logged and it is retried later.
+                Progress is logged per direction every minute; -o=json prints it every 10 seconds; -metricsPort serves metrics.""")
+            .flags(allFlags())
+            .runs(ToolRun.of(FilerSyncCommand::sync));
+
+    private FilerSyncCommand() {}
 
     private static List<Flag> allFlags() {
         List<Flag> flags = new ArrayList<>(List.of(
@@ -73,43 +83,6 @@ public final class FilerSyncCommand implements Command {
                             .rejected(PLACEMENT)));
         }
         return flags;
-    }
-
-    @Override
-    public String name() {
-        return "filer.sync";
-    }
-
-    @Override
-    public String example() {
-        return "-a=filer1:8888 -b=filer2:8888";
-    }
-
-    @Override
-    public String summary() {
-        return "continuously sync two clusters in both directions";
-    }
-
-    @Override
-    public String description() {
-        return """
-                Replicates each cluster's changes to the other, usually within a second, until stopped. It can run on any
-                host and be stopped at any time; it resumes from the saved offset. If a file was changed in both
-                clusters, the last write wins.
-
-                A file that cannot be copied does not block the others: the error is logged and it is retried later.
-                Progress is logged per direction every minute; -o=json prints it every 10 seconds; -metricsPort serves metrics.""";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
-        return tool.run(() -> sync(invocation, tool));
     }
 
     private static boolean sync(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {

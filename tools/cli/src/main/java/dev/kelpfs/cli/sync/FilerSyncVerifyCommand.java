@@ -11,7 +11,6 @@ import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.sync.verify.Difference;
@@ -28,59 +27,35 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /** The {@code weed filer.sync.verify} command. Source: docs/protocol/command-line.md, Commands. */
-public final class FilerSyncVerifyCommand implements Command {
-    private static final FlagTable FLAGS = FlagTable.of(List.of(
-            Flag.text("a", "", "filer address of cluster A"),
-            Flag.text("b", "", "filer address of cluster B"),
-            Flag.text("a.path", "/", "directory to compare on A"),
-            Flag.text("b.path", "/", "directory to compare on B"),
-            Flag.text("a.security", "", "security.toml for A").rejected("per-cluster certificates"),
-            Flag.text("b.security", "", "security.toml for B").rejected("per-cluster certificates"),
-            Flag.toggle("isActivePassive", false, "allow files that exist only on B"),
-            Flag.duration("modifiedTimeAgo", "0s", "skip files modified within this duration"),
-            Flag.toggle("repair", false, "reconcile both sides; the latest change to each path wins"),
-            Flag.toggle("jsonOutput", false, "print one JSON object per line")));
-
-    @Override
-    public String name() {
-        return "filer.sync.verify";
-    }
-
-    @Override
-    public String example() {
-        return "-a=filer1:8888 -b=filer2:8888 -modifiedTimeAgo=1m";
-    }
-
-    @Override
-    public String summary() {
-        return "compare two filers";
-    }
-
-    @Override
-    public String description() {
-        return """
+public final class FilerSyncVerifyCommand {
+    public static final Command COMMAND = Command.named("filer.sync.verify", "compare two filers")
+            .example("-a=filer1:8888 -b=filer2:8888 -modifiedTimeAgo=1m")
+            .description("""
                 Compares the names, sizes and digests of all files in two clusters without reading data, and prints differences.
                 Files still being replicated also show up as differences; use -modifiedTimeAgo to skip recent changes.
 
                 With -repair, differences are reconciled and verified again. The latest change wins, even if it is a deletion;
                 filers retain changes for 30 days. With -isActivePassive, files are copied from A to B and nothing is deleted.
 
-                Exits with 0 if the clusters match, 2 if they differ, and 1 if a filer did not respond.""";
-    }
+                Exits with 0 if the clusters match, 2 if they differ, and 1 if a filer did not respond.""")
+            .flags(
+                    Flag.text("a", "", "filer address of cluster A"),
+                    Flag.text("b", "", "filer address of cluster B"),
+                    Flag.text("a.path", "/", "directory to compare on A"),
+                    Flag.text("b.path", "/", "directory to compare on B"),
+                    Flag.text("a.security", "", "security.toml for A").rejected("per-cluster certificates"),
+                    Flag.text("b.security", "", "security.toml for B").rejected("per-cluster certificates"),
+                    Flag.toggle("isActivePassive", false, "allow files that exist only on B"),
+                    Flag.duration("modifiedTimeAgo", "0s", "skip files modified within this duration"),
+                    Flag.toggle("repair", false, "reconcile both sides; the latest change to each path wins"),
+                    Flag.toggle("jsonOutput", false, "print one JSON object per line"))
+            .quiet()
+            .runs(FilerSyncVerifyCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private FilerSyncVerifyCommand() {}
 
-    @Override
-    public boolean isQuiet() {
-        return true;
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) throws StartException {
-        ToolRun tool = new ToolRun(invocation, name());
+    private static ExitCode run(Invocation invocation) throws StartException {
+        ToolRun tool = new ToolRun(invocation);
         boolean[] differs = new boolean[1];
         ExitCode code = tool.run(() -> {
             differs[0] = !compare(invocation, tool);

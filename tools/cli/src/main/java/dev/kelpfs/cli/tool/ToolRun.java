@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.tool;
 
+import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.FlagWarnings;
 import dev.kelpfs.cli.command.Invocation;
@@ -12,17 +13,29 @@ import java.io.UncheckedIOException;
 /** Runs a tool: turns exceptions into a message on stderr and an exit code. */
 public final class ToolRun {
     private final Invocation invocation;
-    private final String name;
 
-    public ToolRun(Invocation invocation, String name) {
+    public ToolRun(Invocation invocation) {
         this.invocation = invocation;
-        this.name = name;
     }
 
     /** The body of a tool. Returns false if the tool failed and has already printed the error. */
     @FunctionalInterface
     public interface Work {
         boolean run() throws IOException, InvalidArgumentsException;
+    }
+
+    /** Like {@link Work}, for a tool that needs no preparation. */
+    @FunctionalInterface
+    public interface Body {
+        boolean run(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException;
+    }
+
+    /** Returns the action of a command that is a tool. */
+    public static Command.Action of(Body body) {
+        return invocation -> {
+            ToolRun tool = new ToolRun(invocation);
+            return tool.run(() -> body.run(invocation, tool));
+        };
     }
 
     public ExitCode run(Work work) throws StartException {
@@ -41,7 +54,7 @@ public final class ToolRun {
 
     /** Prints a diagnostic message to stderr. */
     public void printMessage(String line) {
-        err().println("weed " + name + ": " + line);
+        err().println("weed " + invocation.command().name() + ": " + line);
     }
 
     private PrintStream err() {

@@ -4,8 +4,6 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.core.KelpVersion;
-import dev.kelpfs.flags.FlagTable;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -13,39 +11,20 @@ import java.util.Map;
  * Prints {@code version <size> <release> <commit> <os> <arch>}. Scripts split the line on spaces, so an unknown commit
  * is an empty field between two spaces. Source: docs/protocol/command-line.md, Other commands.
  */
-public final class VersionCommand implements Command {
+public final class VersionCommand {
     /** Maps JVM architecture names to those that SeaweedFS prints. */
     private static final Map<String, String> ARCHITECTURES = Map.of(
             "x86_64", "amd64", "amd64", "amd64", "aarch64", "arm64", "arm64", "arm64", "x86", "386", "i386", "386");
 
-    @Override
-    public String name() {
-        return "version";
-    }
+    public static final Command COMMAND = Command.named("version", "print the version")
+            .description(
+                    "Prints the maximum volume size, the SeaweedFS version that this release is compatible with, the"
+                            + " OS and\nthe architecture. The Kelp release is printed to stderr.")
+            .runs(VersionCommand::run);
 
-    @Override
-    public String example() {
-        return "";
-    }
+    private VersionCommand() {}
 
-    @Override
-    public String summary() {
-        return "print the version";
-    }
-
-    @Override
-    public String description() {
-        return "Prints the maximum volume size, the SeaweedFS version that this release is compatible with, the"
-                + " OS and\nthe architecture. The Kelp release is printed to stderr.";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FlagTable.of(List.of());
-    }
-
-    @Override
-    public ExitCode run(Invocation invocation) {
+    private static ExitCode run(Invocation invocation) {
         invocation.context().out().println(line(System.getProperty("os.name"), System.getProperty("os.arch")));
         invocation.context().err().println("kelp " + KelpVersion.RELEASE + ", Java " + Runtime.version());
         return ExitCode.OK;

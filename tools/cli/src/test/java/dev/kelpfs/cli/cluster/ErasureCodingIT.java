@@ -3,7 +3,7 @@ package dev.kelpfs.cli.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.ShardRatio;
-import dev.kelpfs.master.Maintenance;
+import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.repair.EncodingSettings;
 import dev.kelpfs.master.repair.RepairSettings;
 import dev.kelpfs.testkit.Await;
@@ -23,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ class ErasureCodingIT {
 
     @Test
     void encodesRebuildsFourShardsAndDecodes(TestDirectory directory) throws Exception {
-        try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
+        try (InProcessCluster cluster = fiveServers(directory, UnaryOperator.identity())) {
             StoredFiles files = StoredFiles.store(cluster, 30, "000", "");
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
             assertThat(files.onDisk("\\.dat")).as("the plain volume").isEmpty();
@@ -72,7 +73,7 @@ class ErasureCodingIT {
     /** The returning replica is older than the shards and has missed the deletions made since encoding. */
     @Test
     void removesReplicaThatWasOfflineDuringEncoding(TestDirectory directory) throws Exception {
-        try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
+        try (InProcessCluster cluster = fiveServers(directory, UnaryOperator.identity())) {
             StoredFiles files = StoredFiles.store(cluster, 12, "001", "");
             List<InProcessCluster.Node> holders = holders(cluster, files);
             assertThat(holders).hasSize(2);
@@ -93,7 +94,7 @@ class ErasureCodingIT {
     /** Simulates writes that reached only one replica. */
     @Test
     void encodesFilesPresentOnOnlyOneReplica(TestDirectory directory) throws Exception {
-        try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
+        try (InProcessCluster cluster = fiveServers(directory, UnaryOperator.identity())) {
             StoredFiles files = StoredFiles.store(cluster, 3, "001", "");
             List<InProcessCluster.Node> holders = holders(cluster, files);
             for (int i = 0; i < 2; i++) {
@@ -126,7 +127,7 @@ class ErasureCodingIT {
     /** One server goes down temporarily, then four new ones join. No read may fail in the meantime. */
     @Test
     void rebalancesShardsDuringReads(TestDirectory directory) throws Exception {
-        try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
+        try (InProcessCluster cluster = fiveServers(directory, UnaryOperator.identity())) {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
 
@@ -183,7 +184,7 @@ class ErasureCodingIT {
     /** The read is reconstructed from the other shards, and the corrupt shard is repaired shortly afterwards. */
     @Test
     void repairsFlippedBit(TestDirectory directory) throws Exception {
-        try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
+        try (InProcessCluster cluster = fiveServers(directory, UnaryOperator.identity())) {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
             Path first = files.onDisk("\\.ec00").getFirst();
@@ -214,7 +215,7 @@ class ErasureCodingIT {
     /** Uses nine shards, tolerating the loss of three. The master learns the ratio from the volume servers. */
     @Test
     void supportsCustomRatioEndToEnd(TestDirectory directory) throws Exception {
-        try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
+        try (InProcessCluster cluster = fiveServers(directory, UnaryOperator.identity())) {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
             assertThat(cluster.shell("ec.encode -ratio=6+3 -apply=false -o=json -volumeId=" + files.volume())
                             .out())
@@ -248,7 +249,7 @@ class ErasureCodingIT {
     /** All servers have the same index, so shards that have lost theirs can be recovered. */
     @Test
     void recoversShardsAfterIndexLoss(TestDirectory directory) throws Exception {
-        try (InProcessCluster cluster = fiveServers(directory, Maintenance.DEFAULT)) {
+        try (InProcessCluster cluster = fiveServers(directory, UnaryOperator.identity())) {
             StoredFiles files = StoredFiles.store(cluster, 20, "000", "");
             shell(cluster, "lock; ec.encode -volumeId=" + files.volume());
             InProcessCluster.Node affected = cluster.servers().getFirst();
@@ -270,14 +271,11 @@ class ErasureCodingIT {
 
     @Test
     void masterEncodesByPolicyAndRebuildsLostShards(TestDirectory directory) throws Exception {
-        Maintenance defaults = Maintenance.DEFAULT;
-        Maintenance eager = new Maintenance(
-                defaults.garbageThreshold(),
-                defaults.parallelVacuumsPerServer(),
-                "",
-                defaults.sleepMinutes(),
-                new RepairSettings(Duration.ofSeconds(1), 0, 1),
-                new EncodingSettings(Map.of("warm", ShardRatio.DEFAULT), 0, Duration.ofSeconds(5)));
+        UnaryOperator<MasterConfig> eager =
+                config -> config.with(MasterConfig.REPAIR, new RepairSettings(Duration.ofSeconds(1), 0, 1))
+                        .with(
+                                MasterConfig.ENCODING,
+                                new EncodingSettings(Map.of("warm", ShardRatio.DEFAULT), 0, Duration.ofSeconds(5)));
         try (InProcessCluster cluster = fiveServers(directory, eager)) {
             StoredFiles files = StoredFiles.store(cluster, 5, "000", "warm");
             Await.until(
@@ -307,7 +305,7 @@ class ErasureCodingIT {
         }
     }
 
-    static InProcessCluster fiveServers(TestDirectory directory, Maintenance maintenance)
+    static InProcessCluster fiveServers(TestDirectory directory, UnaryOperator<MasterConfig> maintenance)
             throws IOException, InterruptedException {
         InProcessCluster cluster = new InProcessCluster(directory, maintenance);
         for (int i = 0; i < 5; i++) cluster.startServer("v" + i, "rack");

@@ -10,6 +10,7 @@ import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filer.cluster.ClusterBuilder;
 import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filerclient.FilerClient;
@@ -198,7 +199,8 @@ class FilerGroupIT {
         Optional<Entry> shared = Optional.empty();
         for (String name : List.of("a", "b", "c")) {
             // An empty filer would join the others, so fill each store in a separate group.
-            Member alone = cluster.add(ClusterBuilder.filer(store(name), config -> config.withGroup(name)));
+            Member alone =
+                    cluster.add(ClusterBuilder.filer(store(name), config -> config.with(FilerConfig.GROUP, name)));
             try (FilerClient client = client(alone)) {
                 if (shared.isEmpty()) {
                     store(alone, "/shared");

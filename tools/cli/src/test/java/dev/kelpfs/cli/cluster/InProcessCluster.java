@@ -9,15 +9,14 @@ import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filer.cluster.Cluster;
 import dev.kelpfs.filer.cluster.ClusterBuilder;
 import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.filesystem.LocalFiles;
-import dev.kelpfs.master.Maintenance;
 import dev.kelpfs.master.MasterConfig;
-import dev.kelpfs.master.repair.EncodingSettings;
 import dev.kelpfs.master.repair.RepairSettings;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.Listeners;
@@ -32,6 +31,7 @@ import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.volume.ServerIdentity;
+import dev.kelpfs.volume.VolumeServerConfig;
 import dev.kelpfs.wire.master.RackInfo;
 import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.TopologyInfo;
@@ -64,7 +64,7 @@ public final class InProcessCluster implements AutoCloseable {
     private static final int SLOTS = 50;
 
     /** Maintenance settings that disable automatic repair. */
-    static final Maintenance NO_REPAIR = repairAfter(Duration.ZERO);
+    static final UnaryOperator<MasterConfig> NO_REPAIR = repairAfter(Duration.ZERO);
 
     private final TestDirectory directory;
     private final ClusterRuntime runtime;
@@ -87,7 +87,7 @@ public final class InProcessCluster implements AutoCloseable {
                     Files.createDirectory(data()),
                     config -> config.withMaxVolumes(SLOTS)
                             .withListeners(Listeners.on(HOST, ports.http()))
-                            .withIdentity(ServerIdentity.NONE.in("dc", rack))));
+                            .with(VolumeServerConfig.IDENTITY, ServerIdentity.NONE.in("dc", rack))));
         }
 
         public Path data() {
@@ -119,7 +119,7 @@ public final class InProcessCluster implements AutoCloseable {
     }
 
     public InProcessCluster(TestDirectory directory) throws IOException {
-        this(directory, Maintenance.DEFAULT);
+        this(directory, UnaryOperator.identity());
     }
 
     /**
@@ -127,8 +127,8 @@ public final class InProcessCluster implements AutoCloseable {
      *
      * @param maintenance the master's automatic maintenance settings
      */
-    public InProcessCluster(TestDirectory directory, Maintenance maintenance) throws IOException {
-        this(directory, config -> config.withMaintenance(maintenance), RealDisk.create());
+    public InProcessCluster(TestDirectory directory, UnaryOperator<MasterConfig> maintenance) throws IOException {
+        this(directory, maintenance, RealDisk.create());
     }
 
     /**
@@ -137,7 +137,7 @@ public final class InProcessCluster implements AutoCloseable {
      * @param disk the disk on which all servers store their files
      */
     public InProcessCluster(TestDirectory directory, Disk disk) throws IOException {
-        this(directory, config -> config.withMaintenance(Maintenance.DEFAULT), disk);
+        this(directory, UnaryOperator.identity(), disk);
     }
 
     /** Starts a cluster whose master knows its ports in advance, which {@code cluster.check} needs to succeed. */
@@ -161,15 +161,8 @@ public final class InProcessCluster implements AutoCloseable {
      *
      * @param wait how long a replica must be missing before the master repairs it; zero disables repair
      */
-    static Maintenance repairAfter(Duration wait) {
-        Maintenance defaults = Maintenance.DEFAULT;
-        return new Maintenance(
-                defaults.garbageThreshold(),
-                defaults.parallelVacuumsPerServer(),
-                defaults.scripts(),
-                defaults.sleepMinutes(),
-                new RepairSettings(wait, 0, 1),
-                EncodingSettings.OFF);
+    static UnaryOperator<MasterConfig> repairAfter(Duration wait) {
+        return config -> config.with(MasterConfig.REPAIR, new RepairSettings(wait, 0, 1));
     }
 
     /** Returns the environment that the servers run in. */
@@ -213,7 +206,8 @@ public final class InProcessCluster implements AutoCloseable {
 
     /** Starts another filer with a separate metadata store. The caller must close it. */
     Server startFiler(String group) throws IOException {
-        return add(ClusterBuilder.filer(directory.resolve("names of " + group), config -> config.withGroup(group))
+        return add(ClusterBuilder.filer(
+                                directory.resolve("names of " + group), config -> config.with(FilerConfig.GROUP, group))
                         .withoutLocalVolumes())
                 .server();
     }

@@ -75,7 +75,7 @@ class SyncedBucketsIT {
                     .build());
             S3Config config = new S3Config(
                             new ServerSettings("127.0.0.1", Listeners.ephemeral("127.0.0.1")), Identities.NONE)
-                    .withEncryption(S3Keys.encryption(Configuration.of(keys), file -> Optional.empty()));
+                    .with(S3Config.ENCRYPTION, S3Keys.encryption(Configuration.of(keys), file -> Optional.empty()));
             return new Site(cluster, filer, S3Server.start(config, List.of(cluster.filer()), cluster.environment()));
         }
 

@@ -10,7 +10,6 @@ import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.sftp.SftpConfig;
 import dev.kelpfs.sftp.SftpServer;
-import dev.kelpfs.sftp.user.UsersFile;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.SeededRounds;
@@ -18,14 +17,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -132,13 +129,7 @@ class PowerLossIT {
     }
 
     private static void uploadBySftp(PowerLossRun run, byte[] content) throws IOException {
-        SftpConfig config = new SftpConfig(
-                ClusterBuilder.LOOPBACK,
-                Stack.IDENTITIES,
-                () -> UsersFile.parse("[]"),
-                List.of(),
-                List.of(),
-                new SftpConfig.Logins(Set.of("password"), 6, "", Duration.ofMinutes(2), Duration.ZERO));
+        SftpConfig config = new SftpConfig(ClusterBuilder.LOOPBACK, Stack.IDENTITIES);
         Member server = run.stack()
                 .add(context -> SftpServer.start(config, List.of(run.stack().filer()), context.environment()));
         try (SshClient ssh = SshClient.setUpDefaultClient()) {

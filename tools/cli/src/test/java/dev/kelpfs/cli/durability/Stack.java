@@ -16,6 +16,7 @@ import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.identity.Identities;
+import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.growth.GrowthSettings;
 import dev.kelpfs.namespace.store.Journal;
 import dev.kelpfs.namespace.store.StoreChange;
@@ -70,8 +71,10 @@ final class Stack implements AutoCloseable {
         this.store = new LoggedStore(disk, layout.isDurableOnApply(), earlier);
         add(ClusterBuilder.master(
                 Path.of("/master"),
-                config -> config.withGrowth(TWO_VOLUMES)
-                        .withDefaultReplication(ReplicaPlacement.parse("00" + (layout.replicas() - 1)))));
+                config -> config.with(MasterConfig.GROWTH, TWO_VOLUMES)
+                        .with(
+                                MasterConfig.DEFAULT_REPLICATION,
+                                ReplicaPlacement.parse("00" + (layout.replicas() - 1)))));
         for (int i = 0; i < layout.replicas(); i++) {
             Path data = Path.of("/data" + i);
             disk.createDirectories(data);
@@ -79,11 +82,11 @@ final class Stack implements AutoCloseable {
         }
         ServerFactory filer = ServerFactory.filer(
                 FilerConfig.inMemory(LOOPBACK, List.of(cluster.master().address()))
-                        .withDurability(durability)
-                        .withStoreDecorator(_ -> store),
+                        .with(FilerConfig.DURABILITY, durability)
+                        .with(FilerConfig.STORE_DECORATOR, _ -> store),
                 () -> {});
         add(layout.hasLocalVolumes() ? filer : filer.withoutLocalVolumes());
-        S3Config objects = new S3Config(LOOPBACK, IDENTITIES).withBuckets(List.of("data"));
+        S3Config objects = new S3Config(LOOPBACK, IDENTITIES).with(S3Config.BUCKETS, List.of("data"));
         WebDavConfig files = new WebDavConfig(LOOPBACK, IDENTITIES);
         s3 = add(context -> (layout.hasLocalGateways()
                         ? S3Server.start(objects, context.files(), context.environment())

@@ -12,17 +12,14 @@ import dev.kelpfs.s3.S3Config;
 import dev.kelpfs.s3.S3Server;
 import dev.kelpfs.sftp.SftpConfig;
 import dev.kelpfs.sftp.SftpServer;
-import dev.kelpfs.sftp.user.UsersFile;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.webdav.WebDavConfig;
 import dev.kelpfs.webdav.WebDavServer;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Set;
 
 /** A cluster with an adapter for every protocol. One user has a policy with a condition. */
 final class AllProtocolsCluster implements AutoCloseable {
@@ -73,15 +70,7 @@ final class AllProtocolsCluster implements AutoCloseable {
                 WebDavServer.start(new WebDavConfig(LOOPBACK, identities), context.files(), context.environment()));
         open(new WebDavAdapter(dav.address().httpPort()));
         Member sftp = cluster.add(context -> SftpServer.start(
-                new SftpConfig(
-                        LOOPBACK,
-                        identities,
-                        () -> UsersFile.parse("[]"),
-                        List.of(),
-                        List.of(),
-                        new SftpConfig.Logins(Set.of("password"), 6, "", Duration.ofMinutes(2), Duration.ZERO)),
-                List.of(cluster.filer()),
-                context.environment()));
+                new SftpConfig(LOOPBACK, identities), List.of(cluster.filer()), context.environment()));
         open(new SftpAdapter(sftp.address().httpPort()));
         if (MountAdapter.isAvailable())
             open(new MountAdapter(filer, directory.resolve("mounted"), directory.resolve("unstored")));

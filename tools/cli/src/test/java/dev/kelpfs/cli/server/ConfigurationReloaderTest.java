@@ -36,8 +36,12 @@ class ConfigurationReloaderTest {
     private ServerConfiguration read(Set<String> roles) throws StartException {
         FlagValues global = FlagValues.defaults(
                 FlagTable.global(List.of(Flag.text("config_dir", "", "directory to search first"))));
-        Invocation invocation =
-                new Invocation(global, FlagValues.defaults(new VolumeCommand().flags()), List.of(), world.context());
+        Invocation invocation = new Invocation(
+                VolumeCommand.COMMAND,
+                global,
+                FlagValues.defaults(VolumeCommand.COMMAND.flags()),
+                List.of(),
+                world.context());
         return ServerConfiguration.read(invocation, List.of("volume"), roles);
     }
 

@@ -51,15 +51,16 @@ class IndexKindTest {
                 new CommandLine(command.flags(), Map.of(), world.context().files()).read(List.of(arguments));
         assertThat(read).isInstanceOf(ParseResult.Parsed.class);
         FlagValues global = FlagValues.defaults(FlagTable.global(List.of()));
-        return new Invocation(global, ((ParseResult.Parsed) read).values(), List.of(), world.context());
+        return new Invocation(command, global, ((ParseResult.Parsed) read).values(), List.of(), world.context());
     }
 
     private void startVolume(String... arguments) throws StartException {
-        VolumeCommand.config(invocation(new VolumeCommand(), arguments), configuration);
+        VolumeCommand.config(new ServerSetup(invocation(VolumeCommand.COMMAND, arguments), configuration));
     }
 
     private void startServer(String... arguments) throws StartException {
-        assertThat(new CombinedSettings(invocation(new ServerCommand(), arguments), configuration).volume())
+        assertThat(new CombinedSettings(new ServerSetup(invocation(ServerCommand.COMMAND, arguments), configuration))
+                        .volume())
                 .isPresent();
     }
 
@@ -87,10 +88,10 @@ class IndexKindTest {
     @Test
     void rejectsUnknownKind() {
         assertThatThrownBy(() -> startVolume("-dir=/a", "-index=tape"))
-                .isInstanceOf(StartException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("-index must be one of memory, leveldb, leveldbMedium, leveldbLarge, got \"tape\"");
         assertThatThrownBy(() -> startServer("-dir=/a", "-volume.index="))
-                .isInstanceOf(StartException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("-volume.index must be one of");
         assertThat(log.list).isEmpty();
     }

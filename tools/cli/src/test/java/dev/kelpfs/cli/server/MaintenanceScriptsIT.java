@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.cli.cluster.InProcessCluster;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.master.Maintenance;
+import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.master.AssignRequest;
 import dev.kelpfs.wire.master.SeaweedGrpc;
+import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -28,14 +29,8 @@ class MaintenanceScriptsIT {
                             .setCollection("old")
                             .build());
             assertThat(cluster.shell("collection.list").out()).contains("old");
-            Maintenance base = Maintenance.DEFAULT;
-            Maintenance settings = new Maintenance(
-                    base.garbageThreshold(),
-                    base.parallelVacuumsPerServer(),
-                    "\n  collection.delete -collection=old -apply\n",
-                    17,
-                    base.repair(),
-                    base.encoding());
+            MasterConfig settings = MasterConfig.defaults("127.0.0.1", Path.of("unused"))
+                    .with(MasterConfig.SCRIPTS, "\n  collection.delete -collection=old -apply\n");
             try (MaintenanceScripts scripts =
                     MaintenanceScripts.start(cluster.masterServer(), settings, accelerated(cluster.environment()))) {
                 assertThat(scripts).isNotNull();

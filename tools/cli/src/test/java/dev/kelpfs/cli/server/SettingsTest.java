@@ -18,12 +18,14 @@ import dev.kelpfs.flags.CommandLine;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.flags.ParseResult;
+import dev.kelpfs.flags.Setting;
 import dev.kelpfs.identity.Identities;
-import dev.kelpfs.master.Maintenance;
 import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.MasterFollowerConfig;
+import dev.kelpfs.master.PeerSettings;
 import dev.kelpfs.master.repair.EncodingSettings;
 import dev.kelpfs.master.repair.RepairSettings;
+import dev.kelpfs.s3.S3Config;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.LocalSocket;
 import dev.kelpfs.serving.ServerSettings;
@@ -48,19 +50,30 @@ class SettingsTest {
                 new CommandLine(command.flags(), Map.of(), world.context().files()).read(List.of(arguments));
         assertThat(read).isInstanceOf(ParseResult.Parsed.class);
         FlagValues global = FlagValues.defaults(FlagTable.global(List.of()));
-        return new Invocation(global, ((ParseResult.Parsed) read).values(), List.of(), world.context());
+        return new Invocation(command, global, ((ParseResult.Parsed) read).values(), List.of(), world.context());
+    }
+
+    /** Validates a command line as startup does, without starting its servers. */
+    private void run(Command command, String... arguments) throws StartException {
+        Invocation invocation = invocation(command, arguments);
+        Servers servers = (Servers) command.action();
+        servers.roles().of(invocation.flags());
+        ServerProcess.components(servers, new ServerSetup(invocation, Configuration.of(world.environment)));
     }
 
     private MasterConfig master(String... arguments) throws StartException {
-        return MasterCommand.config(invocation(new MasterCommand(), arguments), Configuration.of(world.environment));
+        return MasterCommand.config(
+                new ServerSetup(invocation(MasterCommand.COMMAND, arguments), Configuration.of(world.environment)));
     }
 
     private VolumeServerConfig volume(String... arguments) throws StartException {
-        return VolumeCommand.config(invocation(new VolumeCommand(), arguments), Configuration.of(world.environment));
+        return VolumeCommand.config(
+                new ServerSetup(invocation(VolumeCommand.COMMAND, arguments), Configuration.of(world.environment)));
     }
 
     private CombinedSettings server(String... arguments) throws StartException {
-        return new CombinedSettings(invocation(new ServerCommand(), arguments), Configuration.of(world.environment));
+        return new CombinedSettings(
+                new ServerSetup(invocation(ServerCommand.COMMAND, arguments), Configuration.of(world.environment)));
     }
 
     @Test
@@ -72,12 +85,19 @@ class SettingsTest {
 
     @Test
     void leaderHeartbeatsAtLeastThreeTimesPerElectionTimeout() throws StartException {
-        assertThat(master().peers().election().heartbeat()).isEqualTo(Duration.ofMillis(100));
-        assertThat(master("-heartbeatInterval=20ms").peers().election().heartbeat())
+        assertThat(master().get(MasterConfig.PEERS).election().heartbeat()).isEqualTo(Duration.ofMillis(100));
+        assertThat(master("-heartbeatInterval=20ms")
+                        .get(MasterConfig.PEERS)
+                        .election()
+                        .heartbeat())
                 .isEqualTo(Duration.ofMillis(20));
-        assertThat(master("-electionTimeout=3s").peers().election().heartbeat()).isEqualTo(Duration.ofMillis(300));
+        assertThat(master("-electionTimeout=3s")
+                        .get(MasterConfig.PEERS)
+                        .election()
+                        .heartbeat())
+                .isEqualTo(Duration.ofMillis(300));
         assertThat(master("-electionTimeout=3s", "-heartbeatInterval=2s")
-                        .peers()
+                        .get(MasterConfig.PEERS)
                         .election()
                         .heartbeat())
                 .isEqualTo(Duration.ofSeconds(1));
@@ -86,37 +106,44 @@ class SettingsTest {
     @Test
     void adviceUsesFlagNamesOfRunningCommand() {
         String advice = "is another server there? Choose another -port, or -ip, or read the well-known page";
-        assertThat(ScopedFlags.rename(advice, "volume", new ServerCommand().flags()))
+        assertThat(ServerProcess.rename(advice, "volume", ServerCommand.COMMAND.flags()))
                 .isEqualTo(advice.replace("-port", "-volume.port"));
-        assertThat(ScopedFlags.rename(advice, "volume", new VolumeCommand().flags()))
+        assertThat(ServerProcess.rename(advice, "volume", VolumeCommand.COMMAND.flags()))
                 .isEqualTo(advice);
     }
 
     /** Regression test: gateways running with a filer had no certificates, because only the filer's were loaded. */
     @Test
     void embeddedGatewaysUseTheirOwnCertificates() throws StartException {
-        assertThat(new FilerCommand()
-                        .roles(invocation(new FilerCommand(), "-s3", "-webdav", "-sftp")
+        assertThat(((Servers) FilerCommand.COMMAND.action())
+                        .roles()
+                        .of(invocation(FilerCommand.COMMAND, "-s3", "-webdav", "-sftp")
                                 .flags()))
                 .containsOnly("filer", "s3", "webdav", "sftp");
-        assertThat(new ServerCommand()
-                        .roles(invocation(new ServerCommand(), "-s3").flags()))
+        assertThat(ServerCommand.roles(invocation(ServerCommand.COMMAND, "-s3").flags()))
                 .containsOnly("master", "volume", "filer", "s3");
-        assertThat(new FilerCommand().roles(invocation(new FilerCommand()).flags()))
+        assertThat(((Servers) FilerCommand.COMMAND.action())
+                        .roles()
+                        .of(invocation(FilerCommand.COMMAND).flags()))
                 .containsOnly("filer");
     }
 
     @Test
     void masterFlagDefaultsMatchConfigDefaults() throws StartException {
-        assertThat(master()).isEqualTo(MasterConfig.defaults("10.0.0.7", Path.of("/tmp")));
+        assertThat(master().server())
+                .isEqualTo(MasterConfig.defaults("10.0.0.7", Path.of("/tmp")).server());
+        assertThat(master().get(MasterConfig.DIRECTORY)).isEqualTo(Path.of("/tmp"));
+        assertThat(master().get(MasterConfig.PEERS)).isEqualTo(PeerSettings.NONE);
+        assertThat(master().get(MasterConfig.REPAIR)).isEqualTo(RepairSettings.DEFAULT);
+        assertThat(master().get(MasterConfig.ENCODING)).isEqualTo(EncodingSettings.OFF);
     }
 
     @Test
     void maintenanceScriptsComeFromTheConfiguration() throws StartException {
         world.environment.put("WEED_MASTER_MAINTENANCE_SCRIPTS", "ec.encode -fullPercent=95");
         world.environment.put("WEED_MASTER_MAINTENANCE_SLEEP_MINUTES", "5");
-        assertThat(master().maintenance().scripts()).isEqualTo("ec.encode -fullPercent=95");
-        assertThat(master().maintenance().sleepMinutes()).isEqualTo(5);
+        assertThat(master().get(MasterConfig.SCRIPTS)).isEqualTo("ec.encode -fullPercent=95");
+        assertThat(master().get(MasterConfig.SCRIPT_MINUTES)).isEqualTo(5);
     }
 
     @Test
@@ -134,7 +161,7 @@ class SettingsTest {
                 .isEqualTo(two);
         assertThat(follower("-ip.bind=127.0.0.1").server().listeners().bindHost())
                 .isEqualTo("127.0.0.1");
-        assertThatThrownBy(() -> follower("-master=,"))
+        assertThatThrownBy(() -> run(MasterFollowerCommand.COMMAND, "-master=,"))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("at least one master");
         world.environment.put("WEED_JWT_SIGNING_KEY", "secret");
@@ -144,15 +171,25 @@ class SettingsTest {
     }
 
     private MasterFollowerConfig follower(String... arguments) throws StartException {
-        return MasterFollowerCommand.config(
-                invocation(new MasterFollowerCommand(), arguments), Configuration.of(world.environment));
+        return MasterFollowerCommand.config(new ServerSetup(
+                invocation(MasterFollowerCommand.COMMAND, arguments), Configuration.of(world.environment)));
     }
 
     @Test
     void volumeFlagDefaultsMatchConfigDefaults() throws StartException {
-        assertThat(volume())
-                .isEqualTo(VolumeServerConfig.defaults("10.0.0.7", List.of(DataDirectorySettings.of(Path.of("/tmp"))))
-                        .withWarmsUp(true));
+        VolumeServerConfig defaults =
+                VolumeServerConfig.defaults("10.0.0.7", List.of(DataDirectorySettings.of(Path.of("/tmp"))));
+        assertThat(volume().server()).isEqualTo(defaults.server());
+        for (Setting<?> setting : List.of(
+                VolumeServerConfig.DIRECTORIES,
+                VolumeServerConfig.INDEX_DIRECTORY,
+                VolumeServerConfig.MASTERS,
+                VolumeServerConfig.IDENTITY,
+                VolumeServerConfig.PUBLIC_PORT,
+                VolumeServerConfig.IDLE_TIMEOUT)) {
+            assertThat(volume().get(setting)).isEqualTo(defaults.get(setting));
+        }
+        assertThat(volume().get(VolumeServerConfig.WARMS_UP)).isTrue();
     }
 
     @Test
@@ -168,10 +205,10 @@ class SettingsTest {
         assertThat(master.server().ip()).isEqualTo("localhost");
         assertThat(master.server().listeners().bindHost()).isEqualTo("localhost");
         assertThat(master.server().listeners().grpcPort()).isEqualTo(19444);
-        assertThat(master.directory()).isEqualTo(Path.of("/1"));
+        assertThat(master.get(MasterConfig.DIRECTORY)).isEqualTo(Path.of("/1"));
         assertThat(volume.server().ip()).isEqualTo("localhost");
         assertThat(volume.server().listeners().httpPort()).isEqualTo(8081);
-        assertThat(volume.masters()).containsExactly(ServerAddress.of("localhost", 9444));
+        assertThat(volume.get(VolumeServerConfig.MASTERS)).containsExactly(ServerAddress.of("localhost", 9444));
         assertThat(world.disk.isDirectory(Path.of("/1"))).as("created").isTrue();
     }
 
@@ -182,7 +219,8 @@ class SettingsTest {
         assertThat(settings.master().orElseThrow().server().listeners().bindHost())
                 .isEqualTo("m1");
         assertThat(settings.volume().orElseThrow().server().ip()).isEqualTo("v1");
-        assertThat(settings.volume().orElseThrow().masters()).containsExactly(ServerAddress.of("m1", 9333));
+        assertThat(settings.volume().orElseThrow().get(VolumeServerConfig.MASTERS))
+                .containsExactly(ServerAddress.of("m1", 9333));
         assertThat(server("-ip=v1", "-dir=/1").master().orElseThrow().server().ip())
                 .isEqualTo("v1");
         assertThat(server("-dir=/1").master().orElseThrow().server().ip()).isEqualTo("10.0.0.7");
@@ -226,22 +264,24 @@ class SettingsTest {
 
     @Test
     void raftBootstrapRequiresExplicitFlag() throws StartException {
-        assertThat(master("-peers=10.0.0.7:9333,b:9333,c:9333").peers().bootstrap())
+        assertThat(master("-peers=10.0.0.7:9333,b:9333,c:9333")
+                        .get(MasterConfig.PEERS)
+                        .bootstrap())
                 .isFalse();
         assertThat(master("-peers=10.0.0.7:9333,b:9333,c:9333", "-raftBootstrap")
-                        .peers()
+                        .get(MasterConfig.PEERS)
                         .bootstrap())
                 .isTrue();
         assertThat(server("-dir=/1", "-master.peers=a:1,b:2,c:3")
                         .master()
                         .orElseThrow()
-                        .peers()
+                        .get(MasterConfig.PEERS)
                         .bootstrap())
                 .isFalse();
         assertThat(server("-dir=/1", "-master.peers=a:1,b:2,c:3", "-master.raftBootstrap")
                         .master()
                         .orElseThrow()
-                        .peers()
+                        .get(MasterConfig.PEERS)
                         .bootstrap())
                 .isTrue();
     }
@@ -253,14 +293,13 @@ class SettingsTest {
         assertThat(server("-master=false", "-master.peers=a:1,b:2", "-dir=/1")
                         .volume()
                         .orElseThrow()
-                        .masters())
+                        .get(VolumeServerConfig.MASTERS))
                 .hasSize(2);
         assertThat(server("-volume=false", "-dir=/1").volume()).isEmpty();
         assertThatThrownBy(() ->
                         server("-master=false", "-master.peers=none", "-dir=/1").master())
                 .isInstanceOf(StartException.class);
-        assertThatThrownBy(() ->
-                        new ServerCommand().run(invocation(new ServerCommand(), "-master=false", "-volume=false")))
+        assertThatThrownBy(() -> run(ServerCommand.COMMAND, "-master=false", "-volume=false"))
                 .hasMessageContaining("nothing to start");
     }
 
@@ -269,21 +308,21 @@ class SettingsTest {
         assertThat(server("-s3", "-dir=/1")
                         .volume()
                         .orElseThrow()
-                        .directories()
+                        .get(VolumeServerConfig.DIRECTORIES)
                         .getFirst()
                         .maxVolumes())
                 .isEqualTo(10_000);
         assertThat(server("-filer", "-dir=/1")
                         .volume()
                         .orElseThrow()
-                        .directories()
+                        .get(VolumeServerConfig.DIRECTORIES)
                         .getFirst()
                         .maxVolumes())
                 .isEqualTo(10_000);
         assertThat(server("-s3", "-dir=/1", "-volume.max=3")
                         .volume()
                         .orElseThrow()
-                        .directories()
+                        .get(VolumeServerConfig.DIRECTORIES)
                         .getFirst()
                         .maxVolumes())
                 .isEqualTo(3);
@@ -293,12 +332,8 @@ class SettingsTest {
 
     @Test
     void objectFileModeComesFromFlag() throws StartException {
-        assertThat(server("-s3").s3().orElseThrow().options().fileMode()).isEqualTo(0660);
-        assertThat(server("-s3", "-s3.defaultFileMode=0644")
-                        .s3()
-                        .orElseThrow()
-                        .options()
-                        .fileMode())
+        assertThat(server("-s3").s3().orElseThrow().get(S3Config.FILE_MODE)).isEqualTo(0660);
+        assertThat(server("-s3", "-s3.defaultFileMode=0644").s3().orElseThrow().get(S3Config.FILE_MODE))
                 .isEqualTo(0644);
         assertThatThrownBy(() -> server("-s3", "-s3.defaultFileMode=rw-r--r--").s3())
                 .hasMessageContaining("octal");
@@ -306,22 +341,19 @@ class SettingsTest {
 
     @Test
     void lifecycleDayCanBeShortenedForTesting() throws StartException {
-        assertThat(server("-s3").s3().orElseThrow().options().lifecycleDay()).isEqualTo(Duration.ofHours(24));
-        assertThat(server("-s3", "-s3.lifecycleDay=10s")
-                        .s3()
-                        .orElseThrow()
-                        .options()
-                        .lifecycleDay())
+        assertThat(server("-s3").s3().orElseThrow().get(S3Config.LIFECYCLE_DAY)).isEqualTo(Duration.ofHours(24));
+        assertThat(server("-s3", "-s3.lifecycleDay=10s").s3().orElseThrow().get(S3Config.LIFECYCLE_DAY))
                 .isEqualTo(Duration.ofSeconds(10));
         assertThatThrownBy(() -> server("-s3", "-s3.lifecycleDay=9s").s3()).hasMessageContaining("between 10s and 24h");
     }
 
     @Test
     void filerIsDurableUnlessRelaxed() throws StartException {
-        assertThat(server("-s3").filer().orElseThrow().durability()).isEqualTo(Durability.DURABLE);
-        assertThat(server("-s3", "-durability=relaxed").filer().orElseThrow().durability())
+        assertThat(server("-s3").filer().orElseThrow().get(FilerConfig.DURABILITY))
+                .isEqualTo(Durability.DURABLE);
+        assertThat(server("-s3", "-durability=relaxed").filer().orElseThrow().get(FilerConfig.DURABILITY))
                 .isEqualTo(Durability.RELAXED);
-        assertThatThrownBy(() -> server("-s3", "-durability=fast").filer())
+        assertThatThrownBy(() -> run(ServerCommand.COMMAND, "-s3", "-durability=fast"))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("durable or relaxed");
     }
@@ -329,7 +361,9 @@ class SettingsTest {
     @Test
     void filerLimitsAndSocketComeFromFlags() throws StartException {
         FilerConfig defaults = server("-filer").filer().orElseThrow();
-        assertThat(defaults.http().transfers()).isEqualTo(HttpSettings.Transfers.UNLIMITED);
+        assertThat(defaults.get(HttpSettings.CONCURRENT_UPLOAD_BYTES)).isZero();
+        assertThat(defaults.get(HttpSettings.CONCURRENT_UPLOADS)).isZero();
+        assertThat(defaults.get(HttpSettings.DOWNLOAD_BYTES_PER_SECOND)).isZero();
         assertThat(defaults.server().listeners().localSocket())
                 .contains(new LocalSocket(Path.of("/tmp/seaweedfs-filer-8888.sock"), false));
         FilerConfig changed = server(
@@ -340,7 +374,9 @@ class SettingsTest {
                         "-filer.localSocket=/run/names")
                 .filer()
                 .orElseThrow();
-        assertThat(changed.http().transfers()).isEqualTo(new HttpSettings.Transfers(3 << 20, 4, 5 << 20));
+        assertThat(changed.get(HttpSettings.CONCURRENT_UPLOAD_BYTES)).isEqualTo(3 << 20);
+        assertThat(changed.get(HttpSettings.CONCURRENT_UPLOADS)).isEqualTo(4);
+        assertThat(changed.get(HttpSettings.DOWNLOAD_BYTES_PER_SECOND)).isEqualTo(5 << 20);
         assertThat(changed.server().listeners().localSocket()).contains(new LocalSocket(Path.of("/run/names"), true));
     }
 
@@ -349,7 +385,8 @@ class SettingsTest {
     void metadataDirectoryComesFromConfiguration() throws Exception {
         world.environment.put("WEED_LEVELDB2_ENABLED", "true");
         world.environment.put("WEED_LEVELDB2_DIR", "/names");
-        assertThat(server("-filer", "-dir=/d").filer().orElseThrow().store()).contains(Path.of("/names/filer"));
+        assertThat(server("-filer", "-dir=/d").filer().orElseThrow().get(FilerConfig.STORE))
+                .contains(Path.of("/names/filer"));
         world.disk.createDirectories(Path.of("/names/00/CURRENT"));
         assertThatThrownBy(() -> server("-filer", "-dir=/d").filer())
                 .hasMessageContaining("weed filer.import -from=/names -defaultStoreDir=/names");
@@ -361,16 +398,17 @@ class SettingsTest {
 
     @Test
     void preStopDelayDefaultsToZeroWithEmbeddedMaster() throws StartException {
-        assertThat(server("-dir=/1").volume().orElseThrow().preStop()).isZero();
+        assertThat(server("-dir=/1").volume().orElseThrow().get(VolumeServerConfig.PRE_STOP))
+                .isZero();
         assertThat(server("-dir=/1", "-volume.preStopSeconds=3")
                         .volume()
                         .orElseThrow()
-                        .preStop())
+                        .get(VolumeServerConfig.PRE_STOP))
                 .isEqualTo(Duration.ofSeconds(3));
         assertThat(server("-dir=/1", "-master=false", "-master.peers=a:1")
                         .volume()
                         .orElseThrow()
-                        .preStop())
+                        .get(VolumeServerConfig.PRE_STOP))
                 .isEqualTo(Duration.ofSeconds(8));
     }
 
@@ -380,11 +418,13 @@ class SettingsTest {
         world.textFiles.put(home + "/volume.options", "rack=at-home");
         world.textFiles.put(home + "/s3.json", """
                 {"identities": [{"name": "kim", "credentials": [{"accessKey": "a", "secretKey": "b"}], "actions": ["Admin"]}]}""");
-        assertThat(volume("-dir=/a", "-options=~/volume.options").identity().rack())
+        assertThat(volume("-dir=/a", "-options=~/volume.options")
+                        .get(VolumeServerConfig.IDENTITY)
+                        .rack())
                 .isEqualTo("at-home");
-        ScopedFlags s3 =
-                new ScopedFlags(invocation(new S3Command(), "-config=~/s3.json").flags(), "");
-        assertThat(S3Settings.identities(s3, world.context())).isNotEqualTo(Identities.NONE);
+        ServerSetup s3 =
+                new ServerSetup(invocation(S3Command.COMMAND, "-config=~/s3.json"), Configuration.of(Map.of()));
+        assertThat(S3Command.identities(s3.flags())).isNotEqualTo(Identities.NONE);
     }
 
     @Test
@@ -407,7 +447,7 @@ class SettingsTest {
                         "-disk=ssd",
                         "-minFreeSpace=5,10GiB,1.5TB",
                         "-tags=fast:new,,old")
-                .directories();
+                .get(VolumeServerConfig.DIRECTORIES);
         assertThat(directories)
                 .containsExactly(
                         new DataDirectorySettings(
@@ -425,7 +465,11 @@ class SettingsTest {
     @Test
     void resolvesOtherUsersHome() throws StartException {
         world.textFiles.put("/etc/passwd", "root:x:0:0::/root:/bin/sh\nlee:x:7:7::/home/lee:/bin/sh\n");
-        assertThat(volume("-dir=~lee/v").directories().getFirst().path()).isEqualTo(Path.of("/home/lee/v"));
+        assertThat(volume("-dir=~lee/v")
+                        .get(VolumeServerConfig.DIRECTORIES)
+                        .getFirst()
+                        .path())
+                .isEqualTo(Path.of("/home/lee/v"));
         assertThatThrownBy(() -> volume("-dir=~max/v")).hasMessageContaining("unknown user");
     }
 
@@ -440,9 +484,9 @@ class SettingsTest {
                 new String[] {"-index=tape", "-dir=/a", "-index"},
                 new String[] {"-port=0", "-dir=/a", "-port"},
                 new String[] {"-port=60000", "-dir=/a", "-port"},
-                new String[] {"-fileSizeLimitMB=4096", "-dir=/a", "file size limit"},
+                new String[] {"-fileSizeLimitMB=4096", "-dir=/a", "-fileSizeLimitMB"},
                 new String[] {"-master=nonsense", "-dir=/a", "-master"})) {
-            assertThatThrownBy(() -> volume(line[0], line[1]))
+            assertThatThrownBy(() -> run(VolumeCommand.COMMAND, line[0], line[1]))
                     .as(line[0])
                     .isInstanceOf(StartException.class)
                     .hasMessageContaining(line[2]);
@@ -454,7 +498,7 @@ class SettingsTest {
                 new String[] {"-peers=10.0.0.7:9333,other:nine", "-peers"},
                 new String[] {"-electionTimeout=1ms", "-electionTimeout"},
                 new String[] {"-heartbeatInterval=0s", "-heartbeatInterval"})) {
-            assertThatThrownBy(() -> master(line[0]))
+            assertThatThrownBy(() -> run(MasterCommand.COMMAND, line[0]))
                     .as(line[0])
                     .isInstanceOf(StartException.class)
                     .hasMessageContaining(line[1]);
@@ -463,7 +507,7 @@ class SettingsTest {
 
     @Test
     void acceptsLegacyMasterFlag() throws StartException {
-        assertThat(volume("-dir=/a", "-mserver=a:1,b:2").masters())
+        assertThat(volume("-dir=/a", "-mserver=a:1,b:2").get(VolumeServerConfig.MASTERS))
                 .containsExactly(ServerAddress.of("a", 1), ServerAddress.of("b", 2));
     }
 
@@ -476,7 +520,7 @@ class SettingsTest {
                 .isEqualTo("secret");
         assertThat(master("-whiteList=::1").server().security().whiteList())
                 .containsExactly("::1", "10.0.0.0/8", "127.0.0.1");
-        assertThat(master().growth().copy1()).isEqualTo(2);
+        assertThat(master().get(MasterConfig.GROWTH).copy1()).isEqualTo(2);
         assertThat(volume().server().security().volumes().writeKey()).isEqualTo("secret");
         world.environment.put("WEED_MASTER_VOLUME_GROWTH_COPY_1", "many");
         assertThatThrownBy(this::master).hasMessageContaining("WEED_MASTER_VOLUME_GROWTH_COPY_1");
@@ -484,18 +528,18 @@ class SettingsTest {
 
     @Test
     void warnsAboutIgnoredFlagsOnlyIfChanged() throws StartException {
-        assertThat(FlagWarnings.of(invocation(new ServerCommand(), "-dir=/1", "-master.resumeState=1")
+        assertThat(FlagWarnings.of(invocation(ServerCommand.COMMAND, "-dir=/1", "-master.resumeState=1")
                         .flags()))
                 .isEmpty();
-        assertThat(FlagWarnings.of(invocation(new ServerCommand(), "-iam", "-master.garbageThreshold=0.5")
+        assertThat(FlagWarnings.of(invocation(ServerCommand.COMMAND, "-iam", "-master.garbageThreshold=0.5")
                         .flags()))
                 .as("only -iam is reported; the threshold takes effect")
                 .singleElement()
                 .asString()
                 .startsWith("-iam has no effect yet");
-        assertThat(master("-garbageThreshold=0.5", "-maxParallelVacuumPerServer=3")
-                        .maintenance())
-                .isEqualTo(new Maintenance(0.5, 3, "", 17, RepairSettings.DEFAULT, EncodingSettings.OFF));
+        MasterConfig eager = master("-garbageThreshold=0.5", "-maxParallelVacuumPerServer=3");
+        assertThat(eager.get(MasterConfig.GARBAGE_THRESHOLD)).isEqualTo(0.5);
+        assertThat(eager.get(MasterConfig.PARALLEL_VACUUMS)).isEqualTo(3);
     }
 
     @Test
