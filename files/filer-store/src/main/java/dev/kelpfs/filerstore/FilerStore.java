@@ -65,6 +65,24 @@ public interface FilerStore extends AutoCloseable {
     void write(List<RowChange> changes) throws IOException;
 
     /**
+     * Applies changes with a fencing token. A store can use it to keep a delayed write from replacing a later one.
+     *
+     * @param token the token of the first change; each further change has the next number. Tokens rise across all filers
+     *     that have owned the database, and are close to the time in microseconds since the epoch
+     */
+    default void write(List<RowChange> changes, long token) throws IOException {
+        write(changes);
+    }
+
+    /**
+     * Returns whether a write that arrives after its filer was deposed never replaces what the successor wrote. Otherwise
+     * no second filer may stand by for this database.
+     */
+    default boolean fencesDelayedWrites() {
+        return false;
+    }
+
+    /**
      * Returns the maximum number of changes that {@link #write} applies atomically, meaning all or nothing and visible
      * to readers at the same instant. At least 1. The filer writes larger batches to a journal first and replays them
      * after a crash.

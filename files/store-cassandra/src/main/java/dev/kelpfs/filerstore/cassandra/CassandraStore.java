@@ -85,13 +85,30 @@ final class CassandraStore implements FilerStore {
     }
 
     @Override
+    public boolean fencesDelayedWrites() {
+        return true;
+    }
+
+    @Override
     public void write(List<RowChange> changes) throws IOException {
+        executeAll(changes.stream().map(table::change).toList());
+    }
+
+    /** Uses the tokens as write timestamps. Cassandra keeps the version with the highest one, whenever it arrives. */
+    @Override
+    public void write(List<RowChange> changes, long token) throws IOException {
+        List<BoundStatement> statements = new ArrayList<>();
+        for (RowChange change : changes) statements.add(table.change(change).setQueryTimestamp(token + statements.size()));
+        executeAll(statements);
+    }
+
+    private void executeAll(List<BoundStatement> statements) throws IOException {
         Deque<CompletionStage<AsyncResultSet>> inFlight = new ArrayDeque<>();
         try {
-            for (RowChange change : changes) {
+            for (BoundStatement statement : statements) {
                 if (inFlight.size() == MAX_CONCURRENT_REQUESTS)
                     inFlight.remove().toCompletableFuture().join();
-                inFlight.add(session.cql.executeAsync(table.change(change)));
+                inFlight.add(session.cql.executeAsync(statement));
             }
             while (!inFlight.isEmpty()) inFlight.remove().toCompletableFuture().join();
         } catch (CompletionException e) {

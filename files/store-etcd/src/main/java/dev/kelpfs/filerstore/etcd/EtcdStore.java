@@ -71,6 +71,11 @@ final class EtcdStore implements FilerStore {
     }
 
     @Override
+    public boolean fencesDelayedWrites() {
+        return true;
+    }
+
+    @Override
     public int maxAtomicChanges() {
         return MAX_TXN_OPS;
     }

@@ -171,7 +171,10 @@ final class RedisConnections implements AutoCloseable {
                 resetConnections();
                 if (attempt >= IMMEDIATE_ATTEMPTS) pause(e);
             } catch (JedisException e) {
-                throw failure(e);
+                // A command with two keys must wait until their slot has finished migrating.
+                boolean isMigrating = String.valueOf(e.getMessage()).startsWith("TRYAGAIN");
+                if (!isMigrating || ticker.since(start).compareTo(RETRY_TIMEOUT) >= 0) throw failure(e);
+                pause(e);
             }
         }
     }

@@ -40,6 +40,7 @@ final class RedisStore implements FilerStore {
     private final NameSets names;
     private final UnlistedDirectories unlisted;
     private final Optional<RedisTransactions> transactions;
+private final Optional<SlotFences> fences;
     private final GroupedReads<byte[]> reads =
             new GroupedReads<>(MAX_CONCURRENT_READS, MAX_KEYS_PER_READ, this::getAll);
 
@@ -48,6 +49,7 @@ final class RedisStore implements FilerStore {
         this.keys = keys;
         this.names = names;
         this.unlisted = unlisted;
+this.fences = connections.isCluster() ? Optional.of(new SlotFences(keys)) : Optional.empty();
         // In Redis Cluster, the keys of one change are on several servers, and a transaction cannot span them.
         this.transactions =
                 connections.isCluster() ? Optional.empty() : Optional.of(new RedisTransactions(connections, keys));
@@ -176,6 +178,11 @@ final class RedisStore implements FilerStore {
     }
 
     @Override
+    public boolean fencesDelayedWrites() {
+        return true;
+    }
+
+    @Override
     public int maxAtomicChanges() {
         return transactions.isPresent() ? MAX_KEYS_PER_TRANSACTION : 1;
     }
@@ -183,6 +190,18 @@ final class RedisStore implements FilerStore {
     @Override
     public boolean isInMemory() {
         return true;
+    }
+
+    /** Needs the token only in Redis Cluster; {@link RedisTransactions} has a separate fence. */
+    @Override
+    public void write(List<RowChange> changes, long token) throws IOException {
+        if (fences.isEmpty()) {
+            write(changes);
+            return;
+        }
+        List<CommandArguments> commands = new ArrayList<>();
+        for (RowChange change : changes) add(change, commands);
+        inCluster(commands.stream().map(command -> fences.get().fenced(command, token)).toList());
     }
 
     @Override

@@ -183,6 +183,11 @@ final class SqlStore implements FilerStore {
     }
 
     @Override
+    public boolean fencesDelayedWrites() {
+        return true;
+    }
+
+    @Override
     public int maxAtomicChanges() {
         return MAX_TRANSACTION_CHANGES;
     }

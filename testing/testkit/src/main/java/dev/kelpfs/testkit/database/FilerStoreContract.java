@@ -258,4 +258,32 @@ public abstract class FilerStoreContract {
                 .map(Row::name)
                 .toList();
     }
+
+    /** A store that claims to fence may reject or ignore the late writes. */
+    @Test
+    void delayedWritesOfADeposedFilerChangeNothing() throws Exception {
+        long token = 1_800_000_000_000_000L;
+        try (FilerStore old = open();
+                FilerStore successor = open()) {
+            if (!old.fencesDelayedWrites()) return;
+            old.write(List.of(fencedRow("replaced", 1), fencedRow("deleted", 1)), token);
+            successor.write(List.of(fencedRow("replaced", 2), new RowChange.Delete("/fenced", "deleted")), token + 100);
+
+            for (RowChange late : List.of(fencedRow("replaced", 3), fencedRow("deleted", 3), new RowChange.Delete("/fenced", "replaced"))) {
+                try {
+                    old.write(List.of(late), token + 10);
+                } catch (IOException e) {
+                    assertTrue(String.valueOf(e.getMessage()).contains("fenced"), e.getMessage());
+                }
+            }
+
+            List<Row> rows = successor.list("/fenced", "", true, 10);
+            assertEquals(List.of("replaced"), rows.stream().map(Row::name).toList());
+            assertArrayEquals(new byte[] {2}, rows.get(0).value());
+        }
+    }
+
+    private static RowChange fencedRow(String name, int value) {
+        return new RowChange.Put("/fenced", name, new byte[] {(byte) value}, 0);
+    }
 }

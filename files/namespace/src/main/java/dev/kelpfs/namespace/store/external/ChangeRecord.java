@@ -129,6 +129,11 @@ final class ChangeRecord {
         return mayExist ? Optional.of(new RowChange.Delete(directory, OPEN)) : Optional.empty();
     }
 
+    /** Keeps a deposed filer's record from arriving late, in which case the next startup would replay it over newer rows. */
+    void fence() throws IOException {
+        database.write(List.of(new RowChange.Delete(directory, OPEN)));
+    }
+
     /** Marks the write-ahead record as deleted from the database. */
     void removed() {
         mayExist = false;

@@ -73,6 +73,7 @@ public final class ExternalStore implements EntryStore {
         this.rollbacks = new PendingRollbacks(database, ticker);
         Optional<ChangeRecord.Recorded> last = record.read();
         if (last.isPresent()) completeAfterCrash(last.get());
+        else record.fence();
         rollbacks.resume();
         rollbacks.restoreAll();
         this.journals = new JournalRows(database);
@@ -104,7 +105,7 @@ public final class ExternalStore implements EntryStore {
 
     /** Connects to a database on behalf of a filer that advertises its address to other filers. */
     public static ExternalStore open(DatabaseConfig config, InstantSource clock, StoreOwner owner) throws IOException {
-        PathDatabases database = connect(config, owner);
+        PathDatabases database = connect(config, clock, owner);
         try {
             ExternalStore store = new ExternalStore(database, clock, owner.ticker());
             LOG.info("metadata is stored in {}", database);
@@ -115,12 +116,12 @@ public final class ExternalStore implements EntryStore {
         }
     }
 
-    private static PathDatabases connect(DatabaseConfig config, StoreOwner owner) throws IOException {
-        FilerStore main = acquire(config, owner);
+    private static PathDatabases connect(DatabaseConfig config, InstantSource clock, StoreOwner owner) throws IOException {
+        FilerStore main = acquire(config, clock, owner);
         Map<String, FilerStore> others = new LinkedHashMap<>();
         try {
             for (Map.Entry<EntryPath, DatabaseConfig> other : config.others().entrySet()) {
-                others.put(other.getKey().toString(), acquire(other.getValue(), owner));
+                others.put(other.getKey().toString(), acquire(other.getValue(), clock, owner));
             }
             return new PathDatabases(main, others);
         } catch (IOException | RuntimeException e) {
@@ -129,7 +130,7 @@ public final class ExternalStore implements EntryStore {
         }
     }
 
-    private static FilerStore acquire(DatabaseConfig config, StoreOwner owner) throws IOException {
+    private static FilerStore acquire(DatabaseConfig config, InstantSource clock, StoreOwner owner) throws IOException {
         FilerStore connected = config.open();
         try {
             connected
@@ -138,9 +139,15 @@ public final class ExternalStore implements EntryStore {
                             "{} is not durable, so a power loss can lose acknowledged files or leave them unreadable: {}",
                             connected,
                             problem));
-            return OwnedDatabase.acquire(connected, owner);
+            return OwnedDatabase.acquire(connected, clock, owner);
         } catch (IOException | RuntimeException e) {
+            boolean isUnsafe = e instanceof DatabaseInUseException && !connected.fencesDelayedWrites();
             connected.close();
+            if (isUnsafe) {
+                throw new IOException(
+                        "another filer is using the metadata store in " + connected + ", which does not support failover: it cannot fence"
+                        + " the delayed writes of a deposed filer; stop the other filer, or implement FilerStore.fencesDelayedWrites", e);
+            }
             throw e;
         }
     }

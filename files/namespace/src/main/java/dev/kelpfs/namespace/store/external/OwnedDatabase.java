@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace.store.external;
 
+import java.time.InstantSource;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerstore.FilerStore;
@@ -39,8 +40,8 @@ final class OwnedDatabase implements FilerStore {
      *
      * @throws IOException if another filer is using it ({@link DatabaseInUseException}) or it fails
      */
-    static OwnedDatabase acquire(FilerStore database, StoreOwner self) throws IOException {
-        OwnedDatabase owned = new OwnedDatabase(database, OwnerLease.acquire(database, self), self.ticker());
+    static OwnedDatabase acquire(FilerStore database, InstantSource clock, StoreOwner self) throws IOException {
+        OwnedDatabase owned = new OwnedDatabase(database, OwnerLease.acquire(database, clock, self), self.ticker());
         owned.renewal.start();
         return owned;
     }

@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param name {@code term-<term>-<random id>}, both numbers as 16 hexadecimal digits. Earlier releases wrote a single
  *     row named {@code owner}, which counts as term 0
- * @param value {@code held} or {@code released}, the number of renewals and, optionally, the filer's address, separated
+ * @param value {@code held} or {@code released}, the end of the reserved fencing tokens and, optionally, the filer's address, separated
  *     by spaces
  */
 record OwnerClaim(String name, String value) {
@@ -42,13 +42,13 @@ record OwnerClaim(String name, String value) {
         return PREFIX + HexFormat.of().toHexDigits(term) + "-" + HexFormat.of().toHexDigits(id);
     }
 
-    static OwnerClaim held(String name, long renewals, Optional<ServerAddress> address) {
+    static OwnerClaim held(String name, long tokenLimit, Optional<ServerAddress> address) {
         return new OwnerClaim(
-                name, "held " + renewals + address.map(known -> " " + known).orElse(""));
+                name, "held " + tokenLimit + address.map(known -> " " + known).orElse(""));
     }
 
-    static OwnerClaim released(String name) {
-        return new OwnerClaim(name, RELEASED);
+    static OwnerClaim released(String name, long tokenLimit) {
+        return new OwnerClaim(name, RELEASED + " " + tokenLimit);
     }
 
     private long term() {
@@ -58,7 +58,13 @@ record OwnerClaim(String name, String value) {
     }
 
     boolean isReleased() {
-        return value.equals(RELEASED);
+        return value.startsWith(RELEASED);
+    }
+
+    /** Returns a number above every fencing token that the filer has used, or can use without another renewal. */
+    long tokenLimit() {
+        String[] parts = value.split(" ", -1);
+        return parts.length > 1 && parts[1].matches("[0-9]{1,18}") ? Long.parseLong(parts[1]) : 0;
     }
 
     /** Returns the filer's address, or empty if it does not advertise one. */

@@ -1,5 +1,9 @@
 package dev.kelpfs.namespace.store.external;
 
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
@@ -23,6 +27,10 @@ import org.slf4j.LoggerFactory;
  * filers that do this concurrently, at least one sees the other. A lease runs from before the write, and a successor
  * waits longer than that after the last renewal that it saw, so leases never overlap. The clocks must run at about the
  * same rate, but need not agree. The latest claim is never deleted, so a deposed owner always finds a later one.
+ *
+ * <p>A lease cannot stop a write that is already on its way, so writes carry fencing tokens. Each renewal reserves a range
+ * of them in the claim, which is used only if the renewal succeeds. A successor has therefore seen every range in use,
+ * and starts above them.
  */
 final class OwnerLease {
     static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(1);
@@ -34,18 +42,33 @@ final class OwnerLease {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
+    /** Tokens per renewal. They count as microseconds, so a successor starts at most a second ahead of this clock. */
+    private static final int RESERVED_TOKENS = 1_000_000;
+
     private final FilerStore database;
+    private final InstantSource clock;
     private final StoreOwner self;
     private final String name;
     /** Serializes writes to the database. Fair, so that a busy writer cannot starve the renewals. */
     private final Lock writing = new ReentrantLock(true);
 
-    private final AtomicLong renewals = new AtomicLong();
+    @GuardedBy("writing")
+    private long nextToken;
+
+    /** The end of the last range that was written to the claim. */
+    @GuardedBy("writing")
+    private long claimedLimit;
+
+    /** The end of the last range whose renewal succeeded. */
+    @GuardedBy("writing")
+    private long usableLimit;
+
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private volatile long expiryNanos;
     private volatile boolean isAcquired;
 
-    private OwnerLease(FilerStore database, StoreOwner self, String name) {
+    private OwnerLease(FilerStore database, InstantSource clock, StoreOwner self, String name) {
+this.clock = clock;
         this.database = database;
         this.self = self;
         this.name = name;
@@ -57,10 +80,10 @@ final class OwnerLease {
      *
      * @throws IOException if another filer holds it ({@link DatabaseInUseException}) or the database fails
      */
-    static OwnerLease acquire(FilerStore database, StoreOwner self) throws IOException {
+    static OwnerLease acquire(FilerStore database, InstantSource clock, StoreOwner self) throws IOException {
         List<OwnerClaim> expired = awaitExpiry(database, self);
         OwnerLease lease = new OwnerLease(
-                database, self, OwnerClaim.nameAfter(expired, self.random().nextLong()));
+                database, clock, self, OwnerClaim.nameAfter(expired, self.random().nextLong()));
         try {
             lease.claim(expired);
         } catch (IOException e) {
@@ -97,7 +120,8 @@ final class OwnerLease {
     }
 
     private void claim(List<OwnerClaim> expired) throws IOException {
-        List<OwnerClaim> earlier = renew();
+        skipTokensOf(expired);
+List<OwnerClaim> earlier = renew();
         long claimedNanos = self.ticker().nanos();
         // A claim that was written in the meantime may carry a lease, which its filer can no longer renew.
         boolean isContested = !expired.containsAll(earlier);
@@ -137,26 +161,56 @@ final class OwnerLease {
         return failure;
     }
 
-    /** Extends the lease and returns the earlier claims. */
+    /** Extends the lease, reserves fencing tokens above those of all earlier claims, and returns those claims. */
     private List<OwnerClaim> renew() throws IOException {
-        long startNanos;
+        return renew(0);
+    }
+
+    private List<OwnerClaim> renew(int neededTokens) throws IOException {
         writing.lock();
         try {
-            if (hasEnded.get()) throw ended();
-            startNanos = self.ticker().nanos();
-            database.write(List.of(OwnerClaim.held(name, renewals.incrementAndGet(), self.address())
-                    .put()));
+            while (true) {
+                if (hasEnded.get()) throw ended();
+                long startNanos = self.ticker().nanos();
+                nextToken = Math.max(nextToken, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
+                // The limit always rises, which is how other filers recognize a renewal.
+                claimedLimit = Math.max(claimedLimit + 1, nextToken + Math.max(RESERVED_TOKENS, neededTokens));
+                database.write(List.of(OwnerClaim.held(name, claimedLimit, self.address()).put()));
+                List<OwnerClaim> earlier = requireLatest();
+                // Repeats once for each filer that has renewed without seeing this claim.
+                if (skipTokensOf(earlier)) continue;
+                usableLimit = claimedLimit;
+                expiryNanos = startNanos + DURATION.toNanos();
+                return earlier;
+            }
         } finally {
             writing.unlock();
         }
-        List<OwnerClaim> earlier = requireLatest();
-        // Concurrent renewals may finish out of order, which only shortens the lease.
-        expiryNanos = startNanos + DURATION.toNanos();
-        return earlier;
     }
 
+    /** Moves past the tokens that other filers have reserved, and returns whether that was necessary. */
+    private boolean skipTokensOf(List<OwnerClaim> others) {
+        long limit = others.stream().mapToLong(OwnerClaim::tokenLimit).max().orElse(0);
+        writing.lock();
+        try {
+            if (limit <= nextToken) return false;
+            nextToken = limit;
+            return true;
+        } finally {
+            writing.unlock();
+        }
+    }
+
+    /** Deletes claims. They carry no fencing tokens, because their filers compete for the same keys. */
     private void delete(List<OwnerClaim> earlier) throws IOException {
-        if (!earlier.isEmpty()) write(earlier.stream().map(OwnerClaim::delete).toList());
+        if (earlier.isEmpty()) return;
+        writing.lock();
+        try {
+            if (hasEnded.get()) throw ended();
+            database.write(earlier.stream().map(OwnerClaim::delete).toList());
+        } finally {
+            writing.unlock();
+        }
     }
 
     /** Checks that no later claim exists, and returns the earlier ones. */
@@ -203,18 +257,20 @@ final class OwnerLease {
     void write(List<RowChange> changes) throws IOException {
         writing.lock();
         try {
-            if (isExpired()) renew();
+            if (isExpired() || nextToken + changes.size() > usableLimit) renew(changes.size());
             if (hasEnded.get()) throw ended();
-            writeConfirmed(changes);
+            long token = nextToken;
+            nextToken += changes.size();
+            writeConfirmed(changes, token);
         } finally {
             writing.unlock();
         }
     }
 
-    private void writeConfirmed(List<RowChange> changes) throws IOException {
+    private void writeConfirmed(List<RowChange> changes, long token) throws IOException {
         try {
             try {
-                database.write(changes);
+                database.write(changes, token);
             } catch (IOException e) {
                 // Report a takeover as such, so that clients turn to the successor.
                 if (isDisplaced()) throw ended();
@@ -242,7 +298,7 @@ final class OwnerLease {
         writing.lock();
         try {
             if (!hasEnded.compareAndSet(false, true)) return;
-            database.write(List.of(OwnerClaim.released(name).put()));
+            database.write(List.of(OwnerClaim.released(name, claimedLimit).put()));
         } catch (IOException e) {
             // A filer that failed to start because it was displaced learns the reason only here.
             if (!earlier.isEmpty()) self.onFenced().accept(String.valueOf(ended().getMessage()));

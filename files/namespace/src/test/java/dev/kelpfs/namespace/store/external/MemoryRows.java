@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace.store.external;
 
+import dev.kelpfs.filerstore.RowName;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.NameOrder;
 import dev.kelpfs.filerstore.FilerStore;
@@ -25,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 public final class MemoryRows {
     private final Map<String, TreeMap<String, byte[]>> directories = new HashMap<>();
     private final Map<ByteBuffer, byte[]> values = new HashMap<>();
+    private final Map<RowName, Long> tokens = new HashMap<>();
     private final int maxAtomicChanges;
     private int maxValueBytes = Integer.MAX_VALUE;
 
@@ -142,6 +144,15 @@ public final class MemoryRows {
                     countWrite();
                     write(change);
                 }
+            }
+        }
+
+        /** Like Cassandra, ignores a put if the row was put with a higher token. */
+        @Override
+        public void write(List<RowChange> changes, long token) throws IOException {
+            synchronized (MemoryRows.this) {
+                write(changes.stream().filter(change -> !(change instanceof RowChange.Put put)
+                   || tokens.merge(new RowName(put.directory(), put.name()), token, Math::max) == token).toList());
             }
         }
 

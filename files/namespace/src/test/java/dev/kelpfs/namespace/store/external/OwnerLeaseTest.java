@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace.store.external;
 
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,6 +28,7 @@ class OwnerLeaseTest {
     private final List<String> fenced = new ArrayList<>();
     private final List<OwnerLease> acquired = new ArrayList<>();
     private long nanos;
+private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private Step duringSleep = () -> {};
 
     private interface Step {
@@ -79,7 +81,7 @@ class OwnerLeaseTest {
     }
 
     private OwnerLease acquire(FilerStore database, long seed) throws IOException {
-        OwnerLease lease = OwnerLease.acquire(database, owner(seed));
+        OwnerLease lease = OwnerLease.acquire(database, () -> now, owner(seed));
         acquired.add(lease);
         return lease;
     }
@@ -135,11 +137,25 @@ class OwnerLeaseTest {
     }
 
     @Test
+    void delayedWriteDoesNotReplaceThatOfASuccessorWhoseClockIsBehind() throws IOException {
+        List<RowChange> newer = List.of(new RowChange.Put("/", "f", new byte[] {2}, 0));
+        OwnerLease old = acquire(interruptedAt(3, () -> {
+            now = now.minusSeconds(3600);
+            acquire(connect(), 2).release();
+            acquire(connect(), 3).write(newer);
+        }), 1);
+
+        assertThatThrownBy(() -> old.write(CHANGE)).hasMessageContaining("fenced");
+
+        assertThat(connect().find("/", "f").orElseThrow()).containsExactly(2);
+    }
+
+    @Test
     void deposedOwnerReturnsNoRows() throws IOException {
         // The old owner's renewal thread sleeps in real time, and is paused by the broken connection.
         MemoryRows.Connection connection = rows.connect(Long.MAX_VALUE);
         StoreOwner paused = new StoreOwner(() -> nanos, new Random(1));
-        try (OwnedDatabase old = OwnedDatabase.acquire(connection, paused)) {
+        try (OwnedDatabase old = OwnedDatabase.acquire(connection, () -> now, paused)) {
             connection.breakAfter(0);
             acquire(connect(), 2);
             List<Step> reads = List.of(
