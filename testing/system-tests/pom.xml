@@ -22,6 +22,8 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-sql</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-cassandra</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-nio</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-hadoop</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <!-- Not on the class path; the tests start its distribution, so it must be built first. -->

@@ -90,6 +90,12 @@ public final class RpcChannels implements AutoCloseable {
         if (old != null) old.shutdown();
     }
 
+    /** Like {@link #evict}, but the calls in flight fail with UNAVAILABLE. */
+    public void abort(ServerAddress server) {
+        ManagedChannel old = byAddress.remove(server.grpc());
+        if (old != null) old.shutdownNow();
+    }
+
     /** Closes all channels and cancels their calls. */
     @Override
     public void close() {

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * that may have reached a filer is sent again only if that is harmless, or a filer has confirmed that it did not and will not
  * take effect. Thread-safe; all calls block.
  */
-final class FilerCalls {
+final class FilerCalls implements AutoCloseable {
     private static final long INITIAL_BACKOFF_MILLIS = 100;
     private static final long MAX_BACKOFF_MILLIS = 3_000;
 
@@ -57,8 +57,7 @@ final class FilerCalls {
 
     private final FilerClientOptions options;
     private final RpcChannels channels;
-    /** Index of the filer that last responded. */
-    private volatile int preferred;
+    private final FilerChoice choice;
 
     private final Outage outage;
     private final ChangeSessions sessions;
@@ -66,6 +65,7 @@ final class FilerCalls {
     FilerCalls(FilerClientOptions options, RpcChannels channels) {
         this.options = options;
         this.channels = channels;
+        this.choice = new FilerChoice(options.filers(), channels);
         this.sessions = new ChangeSessions(options.ticker(), options.clock());
         this.outage = new Outage(options.ticker());
     }
@@ -186,13 +186,15 @@ final class FilerCalls {
         for (int round = 0; ; round++) {
             StatusRuntimeException last = null;
             List<ServerAddress> filers = options.filers();
-            int first = preferred;
+            int first = choice.preferred();
             for (int i = 0; i < filers.size(); i++) {
                 int index = (first + i) % filers.size();
                 ServerAddress filer = filers.get(index);
+                boolean succeeded = false;
+                choice.begin(index);
                 try {
                     A response = attempts.request.send(stub(filer), filer);
-                    preferred = index;
+                    succeeded = true;
                     outage.end();
                     return response;
                 } catch (StatusRuntimeException e) {
@@ -205,6 +207,8 @@ final class FilerCalls {
                     last = e;
                 } catch (FilerException e) {
                     throw attempts.isInDoubt && e.reason() != Reason.OUTCOME_UNKNOWN ? e.afterUnansweredAttempt() : e;
+                } finally {
+                    choice.end(index, succeeded);
                 }
             }
             long ownMillis = TimeUnit.NANOSECONDS.toMillis(ticker.nanos() - start);
@@ -229,7 +233,7 @@ final class FilerCalls {
 
     /** Returns the filer that last responded; initially the first in the list. */
     ServerAddress preferred() {
-        return options.filers().get(preferred);
+        return options.filers().get(choice.preferred());
     }
 
     private SeaweedFilerBlockingStub stub(ServerAddress filer) {
@@ -237,7 +241,7 @@ final class FilerCalls {
                 .withDeadlineAfter(options.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static boolean hasNoResponse(Status status) {
+    static boolean hasNoResponse(Status status) {
         return status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 
@@ -264,5 +268,10 @@ final class FilerCalls {
             throw new FilerException(
                     isInDoubt ? Reason.OUTCOME_UNKNOWN : Reason.UNREACHABLE, operation + " was interrupted", e);
         }
+    }
+
+    @Override
+    public void close() {
+        choice.close();
     }
 }

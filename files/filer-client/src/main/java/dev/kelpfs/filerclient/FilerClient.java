@@ -434,6 +434,7 @@ public final class FilerClient implements AutoCloseable {
     @Override
     public void close() {
         data.close();
+        calls.close();
         channels.close();
         runtime.close();
         threads.shutdown();

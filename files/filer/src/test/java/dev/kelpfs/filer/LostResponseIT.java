@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Tests that every kind of change takes effect once if its response is lost and the client turns to another filer. */
 class LostResponseIT {
@@ -214,6 +215,21 @@ class LostResponseIT {
             });
 
             assertThat(content("/again")).isEqualTo("run 2");
+        }
+    }
+
+    /** Without a probe, the client would wait 45 seconds for its keepalive. */
+    @Test
+    @Timeout(40)
+    void changeMovesAwayFromASilentFiler() throws Exception {
+        try (TcpProxy proxy = proxy();
+                FilerClient client = through(proxy)) {
+            client.configuration();
+            proxy.setBoth(Flow.STALL);
+
+            client.create(file("silent", "data"));
+
+            assertThat(content("/silent")).isEqualTo("data");
         }
     }
 

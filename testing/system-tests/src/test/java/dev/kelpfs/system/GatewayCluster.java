@@ -5,6 +5,7 @@ import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.testkit.net.Flow;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.testkit.net.SimulatedNetwork;
 import dev.kelpfs.wire.kelp.FilerGroupGrpc;
@@ -14,12 +15,17 @@ import dev.kelpfs.wire.kelp.FilerGroupStatusRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Three {@code weed server -s3} processes in a simulated network, whose gateways accept anonymous requests. */
@@ -39,13 +45,21 @@ final class GatewayCluster implements AutoCloseable {
 
     private final SimulatedNetwork network;
     private final Path identities;
+    private final Optional<SharedDatabase> database;
     private final List<Node> nodes = new ArrayList<>();
     private final List<PortPair> reserved = new ArrayList<>();
     private final HttpFiles http = new HttpFiles();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final RpcRuntime rpc = RpcRuntime.start(1, threads);
 
+    /** Creates a cluster whose filers replicate their embedded stores. */
     GatewayCluster(TestDirectory directory) throws IOException {
+        this(directory, Optional.empty());
+    }
+
+    /** Creates a cluster whose filers may share a database, which the caller closes. */
+    GatewayCluster(TestDirectory directory, Optional<SharedDatabase> database) throws IOException {
+        this.database = database;
         network = new SimulatedNetwork(directory.path(), NODES);
         identities = Files.writeString(directory.resolve("identities.json"), """
                 {"identities": [{"name": "anonymous", "actions": ["Admin", "Read", "Write", "List"]}]}
@@ -55,6 +69,7 @@ final class GatewayCluster implements AutoCloseable {
             reserved.addAll(ports);
             nodes.add(
                     new Node(new Machine(directory, network, number, ports), ports.get(0), ports.get(1), ports.get(2)));
+            if (database.isPresent()) database.get().connect(nodes.getLast().machine);
         }
     }
 
@@ -68,6 +83,21 @@ final class GatewayCluster implements AutoCloseable {
 
     SimulatedNetwork network() {
         return network;
+    }
+
+    /** Sets the forwarding mode between a node and all other servers. Clients can still reach it. */
+    void setFlow(Node node, Flow outbound, Flow inbound) {
+        for (Node other : others(node)) {
+            network.send(node.machine.number(), other.machine.number(), outbound);
+            network.send(other.machine.number(), node.machine.number(), inbound);
+        }
+        database.ifPresent(shared -> shared.setFlow(node.machine, outbound, inbound));
+    }
+
+    /** Returns how far a node's clock is ahead of this one, to within a few seconds. */
+    Duration skew(Node node) throws IOException, InterruptedException {
+        String date = http.get(node.s3() + "/readyz").header("Date");
+        return Duration.between(Instant.now(), ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME));
     }
 
     /** Starts a node without waiting. */
@@ -92,7 +122,7 @@ final class GatewayCluster implements AutoCloseable {
      * Waits until the cluster tolerates a failure: every node is ready, and votes in the masters' group and in the
      * filers'.
      *
-     * @return the metadata leader
+     * @return the metadata leader, or the node that owns the database
      */
     Node awaitHealthy() throws InterruptedException {
         for (Node node : nodes) {
@@ -107,7 +137,20 @@ final class GatewayCluster implements AutoCloseable {
                         && status.path("WaitsFor").asString("").isEmpty();
             });
         }
+        if (database.isPresent()) return Await.value("one filer is active", Await.MAX_TIMEOUT, this::activeFiler);
         return Await.value("all filers vote and agree on their leader", Await.MAX_TIMEOUT, this::agreedLeader);
+    }
+
+    private Optional<Node> activeFiler() {
+        Pattern roles = Pattern.compile("metadata is stored in|returning to standby|this filer is on standby");
+        List<Node> active = nodes.stream()
+                .filter(node -> node.machine
+                        .log()
+                        .findLast(roles)
+                        .filter(line -> !line.contains("standby"))
+                        .isPresent())
+                .toList();
+        return active.size() == 1 ? Optional.of(active.getFirst()) : Optional.empty();
     }
 
     private Optional<Node> agreedLeader() {

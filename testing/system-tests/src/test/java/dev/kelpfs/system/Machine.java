@@ -4,13 +4,17 @@ import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.testkit.net.SimulatedNetwork;
 import dev.kelpfs.testkit.process.ManagedProcess;
+import dev.kelpfs.testkit.process.ProcessLog;
+import dev.kelpfs.testkit.process.ProcessPlan;
 import dev.kelpfs.testkit.process.Signal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,12 +23,12 @@ import org.jspecify.annotations.Nullable;
  * name, ports and directory.
  */
 final class Machine implements AutoCloseable {
-    private static final String JAVA_OPTIONS = "KELP_JAVA_OPTS";
 
     private final TestDirectory directory;
     private final SimulatedNetwork network;
     private final int number;
     private final PortPair ports = PortPair.reserve();
+    private final Map<String, String> environment = new HashMap<>();
     private @Nullable ManagedProcess process;
 
     Machine(TestDirectory directory, SimulatedNetwork network, int number) throws IOException {
@@ -69,8 +73,19 @@ final class Machine implements AutoCloseable {
                 new ArrayList<>(List.of(command, "-ip=" + SimulatedNetwork.name(number), portFlag + ports.http()));
         arguments.addAll(List.of(flags));
         network.listening(number, true);
-        process = ManagedProcess.start(WeedLauncher.plan(SimulatedNetwork.name(number), directory.path(), arguments)
-                .withEnvironment(JAVA_OPTIONS, network.javaOption(number)));
+        ProcessPlan plan = WeedLauncher.plan(SimulatedNetwork.name(number), directory.path(), arguments);
+        for (var variable : environment.entrySet()) plan = plan.withEnvironment(variable.getKey(), variable.getValue());
+        process = ManagedProcess.start(WeedLauncher.withJavaOption(plan, network.javaOption(number)));
+    }
+
+    /** Adds environment variables for the server's later starts. */
+    void export(Map<String, String> variables) {
+        environment.putAll(variables);
+    }
+
+    /** Returns the log of the server's current run. */
+    ProcessLog log() {
+        return process().log();
     }
 
     void kill() throws InterruptedException {

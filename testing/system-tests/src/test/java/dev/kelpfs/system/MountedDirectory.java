@@ -40,15 +40,26 @@ final class MountedDirectory implements AutoCloseable {
 
     static MountedDirectory start(String name, TestDirectory directory, WeedServer server, String... more)
             throws IOException, InterruptedException {
+        return startAt(name, directory, server.filer(), "", more);
+    }
+
+    /**
+     * Mounts a namespace.
+     *
+     * @param filers the addresses, separated by commas
+     */
+    static MountedDirectory startAt(
+            String name, TestDirectory directory, String filers, String javaOptions, String... more)
+            throws IOException, InterruptedException {
         Path path = directory.resolve(name);
         List<String> arguments =
-                new ArrayList<>(List.of("mount", "-filer=" + server.filer(), "-dir=" + path, "-dirAutoCreate"));
+                new ArrayList<>(List.of("mount", "-filer=" + filers, "-dir=" + path, "-dirAutoCreate"));
         arguments.addAll(List.of(more));
         // Simulate a single CPU, which quickly exposes deadlocks between threads.
-        ManagedProcess process = ManagedProcess.start(WeedLauncher.plan(name, directory.path(), arguments)
-                .withEnvironment(
-                        "KELP_JAVA_OPTS",
-                        "-Djdk.virtualThreadScheduler.parallelism=1 -Djdk.virtualThreadScheduler.maxPoolSize=1"));
+        ManagedProcess process = ManagedProcess.start(WeedLauncher.withJavaOption(
+                WeedLauncher.plan(name, directory.path(), arguments),
+                "-Djdk.virtualThreadScheduler.parallelism=1 -Djdk.virtualThreadScheduler.maxPoolSize=1 "
+                        + javaOptions));
         process.awaitLine(Pattern.compile("is mounted at"), Await.MAX_TIMEOUT);
         return new MountedDirectory(path, process);
     }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -23,20 +24,27 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Clients that read, write, compare-and-set and delete the same few objects, one through each node's S3 gateway and one
- * through each node's filer. They also create objects that are never overwritten, which would hide a lost write.
+ * through each node's filer, and optionally through mounts. They also create objects that are never overwritten, which would hide a lost write.
  */
 final class ObjectClients implements AutoCloseable {
-    private static final String BUCKET = "/history";
     private static final int WRITES_PER_PHASE = 8;
     private static final Duration BACKOFF = Duration.ofMillis(200);
 
     private final ObjectHistory history;
     private final List<Node> nodes;
+    private final String bucket;
+    private final List<String> mounts = new ArrayList<>();
+    private final Map<String, Transport> transports = new ConcurrentHashMap<>();
     private final HttpFiles http = new HttpFiles(Duration.ofSeconds(15));
-    private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    /** Platform threads, because a call to a mount would block the carrier of a virtual thread. */
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+
     private final List<Future<?>> running = new ArrayList<>();
     private final Map<String, AtomicLong> acknowledged = new ConcurrentHashMap<>();
     private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
@@ -45,34 +53,53 @@ final class ObjectClients implements AutoCloseable {
     private volatile List<String> sharedKeys = List.of("a", "b", "c");
     private volatile boolean isStopped;
 
-    ObjectClients(List<Node> nodes, ObjectHistory history) {
+    ObjectClients(List<Node> nodes, String bucket, ObjectHistory history) {
+        this.bucket = "/" + bucket;
         this.nodes = nodes;
         this.history = history;
     }
 
-    private static List<String> endpoints(List<Node> nodes) {
+    private List<String> endpoints(List<Node> nodes) {
         List<String> endpoints = new ArrayList<>();
-        nodes.forEach(node -> endpoints.addAll(List.of(node.s3() + BUCKET, node.filer() + "/buckets" + BUCKET)));
+        nodes.forEach(node -> endpoints.addAll(List.of(node.s3() + bucket, node.filer() + "/buckets" + bucket)));
         return endpoints;
     }
 
-    void start(Seed seed) throws InterruptedException {
+    /**
+     * Creates the bucket and starts the HTTP clients.
+     *
+     * @param defect decorates the transport of one client
+     */
+    void start(Seed seed, UnaryOperator<Transport> defect) throws InterruptedException {
         Await.until("the bucket exists", Await.MAX_TIMEOUT, () -> {
             FullResponse response =
-                    http.send(http.request(nodes.getFirst().s3() + BUCKET).PUT(BodyPublishers.noBody()));
+                    http.send(http.request(nodes.getFirst().s3() + bucket).PUT(BodyPublishers.noBody()));
             if (response.status() != 200 && response.status() != 409) throw new IOException(response.toString());
             return true;
         });
         for (String endpoint : endpoints(nodes)) {
             SplittableRandom random = seed.derive(running.size()).random();
-            acknowledged.put(endpoint, new AtomicLong());
-            running.add(threads.submit(() -> {
-                while (!isStopped) {
-                    if (!step(endpoint, random)) Thread.sleep(BACKOFF);
-                }
-                return null;
-            }));
+            transports.put(endpoint, running.isEmpty() ? defect.apply(http::send) : http::send);
+            repeat(endpoint, () -> step(endpoint, random));
         }
+    }
+
+    /** Starts a client that uses a mount of the whole namespace. */
+    void startMounted(MountedDirectory mount, Seed seed) {
+        MountClient client = new MountClient(mount.resolve("buckets" + bucket), history);
+        SplittableRandom random = seed.derive(running.size()).random();
+        mounts.add(client.bucket().toString());
+        repeat(client.bucket().toString(), () -> step(client, random));
+    }
+
+    private void repeat(String endpoint, Callable<Boolean> step) {
+        acknowledged.put(endpoint, new AtomicLong());
+        running.add(threads.submit(() -> {
+            while (!isStopped) {
+                if (!step.call()) Thread.sleep(BACKOFF);
+            }
+            return null;
+        }));
     }
 
     /** Moves on to new shared objects, because each unknown outcome slows the check of an object's later requests. */
@@ -82,10 +109,11 @@ final class ObjectClients implements AutoCloseable {
         sharedKeys = List.of("a" + number, "b" + number, "c" + number);
     }
 
-    /** Waits until each of the nodes has acknowledged further writes through both protocols. */
+    /** Waits until each of the nodes has acknowledged further writes through both protocols, and so has each mount. */
     void awaitWrites(List<Node> through) throws InterruptedException {
         Map<String, Long> goals = new ConcurrentHashMap<>();
-        for (String endpoint : endpoints(through))
+        for (String endpoint :
+                Stream.concat(endpoints(through).stream(), mounts.stream()).toList())
             goals.put(endpoint, acknowledged.get(endpoint).get() + WRITES_PER_PHASE);
         for (String endpoint : goals.keySet()) {
             Await.until(endpoint + " acknowledges writes", Await.MAX_TIMEOUT, () -> {
@@ -104,11 +132,17 @@ final class ObjectClients implements AutoCloseable {
             for (String key : sharedKeys)
                 Await.value(endpoint + " returns " + key, Await.MAX_TIMEOUT, () -> read(endpoint, key));
         }
-        int next = 0;
-        for (String key : otherKeys) {
-            String endpoint = endpoints.get(next++ % endpoints.size());
-            Await.until(endpoint + " looks up " + key, Await.MAX_TIMEOUT, () -> lookUp(endpoint, key));
+        List<Callable<Boolean>> lookups = new ArrayList<>();
+        for (String endpoint : endpoints) {
+            lookups.add(() -> {
+                for (String next = otherKeys.poll(); next != null; next = otherKeys.poll()) {
+                    String key = next;
+                    Await.until(endpoint + " looks up " + key, Await.MAX_TIMEOUT, () -> lookUp(endpoint, key));
+                }
+                return true;
+            });
         }
+        for (Future<Boolean> each : threads.invokeAll(lookups)) each.get();
     }
 
     /** Returns whether the outcome is known. */
@@ -131,6 +165,25 @@ final class ObjectClients implements AutoCloseable {
             case 4, 5 -> compareAndSet(endpoint, key, value);
             default -> read(endpoint, key).isPresent();
         };
+    }
+
+    private boolean step(MountClient client, SplittableRandom random) {
+        List<String> keys = sharedKeys;
+        String key = keys.get(random.nextInt(keys.size()));
+        try {
+            switch (random.nextInt(5)) {
+                case 0, 1 -> {
+                    client.write(key, "v" + lastValue.incrementAndGet());
+                    acknowledged.get(client.bucket().toString()).incrementAndGet();
+                }
+                case 2 -> client.delete(key);
+                default -> client.read(key);
+            }
+            return true;
+        } catch (IOException e) {
+            lastFailures.put(client.bucket().toString(), e.toString());
+            return false;
+        }
     }
 
     private boolean create(String endpoint, String key, String value) throws InterruptedException {
@@ -163,7 +216,7 @@ final class ObjectClients implements AutoCloseable {
         ObjectHistory.Request recorded = history.begin(key, "write " + endpoint + "/" + key + condition);
         Outcome outcome = Outcome.UNKNOWN;
         try {
-            FullResponse response = http.send(request);
+            FullResponse response = transports.get(endpoint).send(request);
             if (response.status() / 100 == 2) outcome = Outcome.APPLIED;
             else if (response.status() == 412) outcome = Outcome.CONDITION_FAILED;
             else if (response.status() == 404) {
@@ -186,7 +239,7 @@ final class ObjectClients implements AutoCloseable {
     private Optional<FullResponse> read(String endpoint, String key) throws InterruptedException {
         ObjectHistory.Request recorded = history.begin(key, "read " + endpoint + "/" + key);
         try {
-            FullResponse response = http.get(endpoint + "/" + key);
+            FullResponse response = transports.get(endpoint).send(http.request(endpoint + "/" + key));
             if (response.status() != 200 && response.status() != 404) return Optional.empty();
             recorded.read(response.status() == 200 ? response.text() : ObjectHistory.ABSENT);
             return Optional.of(response);
@@ -209,6 +262,5 @@ final class ObjectClients implements AutoCloseable {
         isStopped = true;
         threads.shutdownNow();
         http.close();
-        threads.close();
     }
 }

@@ -66,6 +66,12 @@ final class WeedLauncher {
         return plan.withEnvironment("KELP_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
     }
 
+    /** Adds a JVM option to those that a plan already has. */
+    static ProcessPlan withJavaOption(ProcessPlan plan, String option) {
+        return plan.withEnvironment(
+                "KELP_JAVA_OPTS", (plan.environment().getOrDefault("KELP_JAVA_OPTS", "") + " " + option).strip());
+    }
+
     /** Returns the path of the launcher. */
     static String program() {
         return ROOT.resolve("weed").toString();

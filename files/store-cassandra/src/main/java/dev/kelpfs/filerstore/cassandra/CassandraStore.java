@@ -98,7 +98,8 @@ final class CassandraStore implements FilerStore {
     @Override
     public void write(List<RowChange> changes, long token) throws IOException {
         List<BoundStatement> statements = new ArrayList<>();
-        for (RowChange change : changes) statements.add(table.change(change).setQueryTimestamp(token + statements.size()));
+        for (RowChange change : changes)
+            statements.add(table.change(change).setQueryTimestamp(token + statements.size()));
         executeAll(statements);
     }
 

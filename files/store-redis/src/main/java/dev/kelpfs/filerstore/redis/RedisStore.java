@@ -40,7 +40,7 @@ final class RedisStore implements FilerStore {
     private final NameSets names;
     private final UnlistedDirectories unlisted;
     private final Optional<RedisTransactions> transactions;
-private final Optional<SlotFences> fences;
+    private final Optional<SlotFences> fences;
     private final GroupedReads<byte[]> reads =
             new GroupedReads<>(MAX_CONCURRENT_READS, MAX_KEYS_PER_READ, this::getAll);
 
@@ -49,7 +49,7 @@ private final Optional<SlotFences> fences;
         this.keys = keys;
         this.names = names;
         this.unlisted = unlisted;
-this.fences = connections.isCluster() ? Optional.of(new SlotFences(keys)) : Optional.empty();
+        this.fences = connections.isCluster() ? Optional.of(new SlotFences(keys)) : Optional.empty();
         // In Redis Cluster, the keys of one change are on several servers, and a transaction cannot span them.
         this.transactions =
                 connections.isCluster() ? Optional.empty() : Optional.of(new RedisTransactions(connections, keys));
@@ -201,7 +201,9 @@ this.fences = connections.isCluster() ? Optional.of(new SlotFences(keys)) : Opti
         }
         List<CommandArguments> commands = new ArrayList<>();
         for (RowChange change : changes) add(change, commands);
-        inCluster(commands.stream().map(command -> fences.get().fenced(command, token)).toList());
+        inCluster(commands.stream()
+                .map(command -> fences.get().fenced(command, token))
+                .toList());
     }
 
     @Override

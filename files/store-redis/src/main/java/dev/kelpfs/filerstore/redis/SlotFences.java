@@ -1,6 +1,7 @@
 package dev.kelpfs.filerstore.redis;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import redis.clients.jedis.ClusterCommandArguments;
@@ -39,7 +40,12 @@ final class SlotFences {
             String tag = "{" + number + "}";
             byte[] key = keys.of(("kelp.fence." + tag).getBytes(US_ASCII));
             // A brace in the key prefix would take precedence over the tag.
-            fences[slot] = JedisClusterCRC16.getSlot(key) == slot ? key : ByteBuffer.allocate(tag.length() + key.length).put(tag.getBytes(US_ASCII)).put(key).array();
+            fences[slot] = JedisClusterCRC16.getSlot(key) == slot
+                    ? key
+                    : ByteBuffer.allocate(tag.length() + key.length)
+                            .put(tag.getBytes(US_ASCII))
+                            .put(key)
+                            .array();
             missing--;
         }
     }

@@ -269,7 +269,8 @@ public abstract class FilerStoreContract {
             old.write(List.of(fencedRow("replaced", 1), fencedRow("deleted", 1)), token);
             successor.write(List.of(fencedRow("replaced", 2), new RowChange.Delete("/fenced", "deleted")), token + 100);
 
-            for (RowChange late : List.of(fencedRow("replaced", 3), fencedRow("deleted", 3), new RowChange.Delete("/fenced", "replaced"))) {
+            for (RowChange late : List.of(
+                    fencedRow("replaced", 3), fencedRow("deleted", 3), new RowChange.Delete("/fenced", "replaced"))) {
                 try {
                     old.write(List.of(late), token + 10);
                 } catch (IOException e) {

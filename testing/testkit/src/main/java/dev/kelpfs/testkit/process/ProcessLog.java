@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads the part of a log file that was written since the process started. The log is streamed from disk; only the tail
@@ -41,6 +43,15 @@ public final class ProcessLog {
 
     /** Returns the first line that contains a match for the pattern. */
     public Optional<String> find(Pattern pattern) {
+        return scan(pattern, Stream::findFirst);
+    }
+
+    /** Returns the last line that contains a match for the pattern. */
+    public Optional<String> findLast(Pattern pattern) {
+        return scan(pattern, matches -> matches.reduce((earlier, later) -> later));
+    }
+
+    private Optional<String> scan(Pattern pattern, Function<Stream<String>, Optional<String>> choice) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             channel.position(startOffset);
             // The process may have written only part of a multi-byte character.
@@ -49,10 +60,7 @@ public final class ProcessLog {
                     .onMalformedInput(CodingErrorAction.REPLACE)
                     .onUnmappableCharacter(CodingErrorAction.REPLACE);
             BufferedReader lines = new BufferedReader(Channels.newReader(channel, decoder, -1));
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                if (pattern.matcher(line).find()) return Optional.of(line);
-            }
-            return Optional.empty();
+            return choice.apply(lines.lines().filter(pattern.asPredicate()));
         } catch (IOException e) {
             throw new UncheckedIOException("failed to read log file " + file, e);
         }

@@ -116,7 +116,8 @@ public final class ExternalStore implements EntryStore {
         }
     }
 
-    private static PathDatabases connect(DatabaseConfig config, InstantSource clock, StoreOwner owner) throws IOException {
+    private static PathDatabases connect(DatabaseConfig config, InstantSource clock, StoreOwner owner)
+            throws IOException {
         FilerStore main = acquire(config, clock, owner);
         Map<String, FilerStore> others = new LinkedHashMap<>();
         try {
@@ -145,8 +146,10 @@ public final class ExternalStore implements EntryStore {
             connected.close();
             if (isUnsafe) {
                 throw new IOException(
-                        "another filer is using the metadata store in " + connected + ", which does not support failover: it cannot fence"
-                        + " the delayed writes of a deposed filer; stop the other filer, or implement FilerStore.fencesDelayedWrites", e);
+                        "another filer is using the metadata store in " + connected
+                                + ", which does not support failover: it cannot fence"
+                                + " the delayed writes of a deposed filer; stop the other filer, or implement FilerStore.fencesDelayedWrites",
+                        e);
             }
             throw e;
         }

@@ -1,6 +1,5 @@
 package dev.kelpfs.namespace.store.external;
 
-import java.time.InstantSource;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerstore.FilerStore;
@@ -8,6 +7,7 @@ import dev.kelpfs.filerstore.Row;
 import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.filerstore.RowName;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,8 +1,5 @@
 package dev.kelpfs.namespace.store.external;
 
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.temporal.ChronoUnit;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.RowChange;
@@ -10,10 +7,12 @@ import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
@@ -68,7 +67,7 @@ final class OwnerLease {
     private volatile boolean isAcquired;
 
     private OwnerLease(FilerStore database, InstantSource clock, StoreOwner self, String name) {
-this.clock = clock;
+        this.clock = clock;
         this.database = database;
         this.self = self;
         this.name = name;
@@ -83,7 +82,10 @@ this.clock = clock;
     static OwnerLease acquire(FilerStore database, InstantSource clock, StoreOwner self) throws IOException {
         List<OwnerClaim> expired = awaitExpiry(database, self);
         OwnerLease lease = new OwnerLease(
-                database, clock, self, OwnerClaim.nameAfter(expired, self.random().nextLong()));
+                database,
+                clock,
+                self,
+                OwnerClaim.nameAfter(expired, self.random().nextLong()));
         try {
             lease.claim(expired);
         } catch (IOException e) {
@@ -121,7 +123,7 @@ this.clock = clock;
 
     private void claim(List<OwnerClaim> expired) throws IOException {
         skipTokensOf(expired);
-List<OwnerClaim> earlier = renew();
+        List<OwnerClaim> earlier = renew();
         long claimedNanos = self.ticker().nanos();
         // A claim that was written in the meantime may carry a lease, which its filer can no longer renew.
         boolean isContested = !expired.containsAll(earlier);
@@ -175,7 +177,8 @@ List<OwnerClaim> earlier = renew();
                 nextToken = Math.max(nextToken, ChronoUnit.MICROS.between(Instant.EPOCH, clock.instant()));
                 // The limit always rises, which is how other filers recognize a renewal.
                 claimedLimit = Math.max(claimedLimit + 1, nextToken + Math.max(RESERVED_TOKENS, neededTokens));
-                database.write(List.of(OwnerClaim.held(name, claimedLimit, self.address()).put()));
+                database.write(List.of(
+                        OwnerClaim.held(name, claimedLimit, self.address()).put()));
                 List<OwnerClaim> earlier = requireLatest();
                 // Repeats once for each filer that has renewed without seeing this claim.
                 if (skipTokensOf(earlier)) continue;

@@ -1,11 +1,11 @@
 package dev.kelpfs.namespace.store.external;
 
-import dev.kelpfs.filerstore.RowName;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.NameOrder;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.Row;
 import dev.kelpfs.filerstore.RowChange;
+import dev.kelpfs.filerstore.RowName;
 import dev.kelpfs.namespace.store.EntryStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -151,8 +151,10 @@ public final class MemoryRows {
         @Override
         public void write(List<RowChange> changes, long token) throws IOException {
             synchronized (MemoryRows.this) {
-                write(changes.stream().filter(change -> !(change instanceof RowChange.Put put)
-                   || tokens.merge(new RowName(put.directory(), put.name()), token, Math::max) == token).toList());
+                write(changes.stream()
+                        .filter(change -> !(change instanceof RowChange.Put put)
+                                || tokens.merge(new RowName(put.directory(), put.name()), token, Math::max) == token)
+                        .toList());
             }
         }
 

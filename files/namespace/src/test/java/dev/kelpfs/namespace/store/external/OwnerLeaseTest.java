@@ -1,6 +1,5 @@
 package dev.kelpfs.namespace.store.external;
 
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +12,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +28,7 @@ class OwnerLeaseTest {
     private final List<String> fenced = new ArrayList<>();
     private final List<OwnerLease> acquired = new ArrayList<>();
     private long nanos;
-private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private Step duringSleep = () -> {};
 
     private interface Step {
@@ -139,11 +139,13 @@ private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     @Test
     void delayedWriteDoesNotReplaceThatOfASuccessorWhoseClockIsBehind() throws IOException {
         List<RowChange> newer = List.of(new RowChange.Put("/", "f", new byte[] {2}, 0));
-        OwnerLease old = acquire(interruptedAt(3, () -> {
-            now = now.minusSeconds(3600);
-            acquire(connect(), 2).release();
-            acquire(connect(), 3).write(newer);
-        }), 1);
+        OwnerLease old = acquire(
+                interruptedAt(3, () -> {
+                    now = now.minusSeconds(3600);
+                    acquire(connect(), 2).release();
+                    acquire(connect(), 3).write(newer);
+                }),
+                1);
 
         assertThatThrownBy(() -> old.write(CHANGE)).hasMessageContaining("fenced");
 

@@ -1,0 +1,112 @@
+package dev.kelpfs.filerclient;
+
+import dev.kelpfs.core.PeriodicTask;
+import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.Ticker;
+import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.wire.filer.LookupDirectoryEntryRequest;
+import dev.kelpfs.wire.filer.SeaweedFilerGrpc;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicIntegerArray;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/**
+ * Chooses the filer that requests go to first, and moves them away from one that is paused, cut off or without a quorum.
+ * A slow request alone proves nothing, so its filer is probed. If it does not respond and another filer does, its
+ * connection is closed, which makes the waiting requests fail over. Thread-safe.
+ */
+final class FilerChoice implements AutoCloseable {
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
+    private static final long PROBE_TIMEOUT_MILLIS = 1_500;
+
+    /** Needs a quorum, like any other read. */
+    private static final LookupDirectoryEntryRequest PROBE =
+            LookupDirectoryEntryRequest.newBuilder().setDirectory("/").build();
+
+    private final List<ServerAddress> filers;
+    private final RpcChannels channels;
+    private final AtomicIntegerArray waiting;
+    private final AtomicLongArray responses;
+
+    /** Each filer's number of responses at the last check, or -1 if no request was waiting for it then. */
+    private final long[] checkedResponses;
+
+    private final PeriodicTask checks;
+    private volatile int preferred;
+
+    FilerChoice(List<ServerAddress> filers, RpcChannels channels) {
+        this.filers = filers;
+        this.channels = channels;
+        this.waiting = new AtomicIntegerArray(filers.size());
+        this.responses = new AtomicLongArray(filers.size());
+        this.checkedResponses = new long[filers.size()];
+        Arrays.fill(checkedResponses, -1);
+        // Real time, like the deadlines of the probes.
+        this.checks = new PeriodicTask(
+                "filer liveness check", FilerChoice::daemon, Ticker.system(), CHECK_INTERVAL, this::check);
+        if (filers.size() > 1) checks.start();
+    }
+
+    private static Thread daemon(Runnable task) {
+        Thread thread = new Thread(task, "kelp-filer-liveness");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    /** Returns the index of the filer that last responded; initially 0. */
+    int preferred() {
+        return preferred;
+    }
+
+    void begin(int filer) {
+        waiting.incrementAndGet(filer);
+    }
+
+    void end(int filer, boolean succeeded) {
+        waiting.decrementAndGet(filer);
+        if (!succeeded) return;
+        responses.incrementAndGet(filer);
+        preferred = filer;
+    }
+
+    private void check() {
+        for (int filer = 0; filer < filers.size(); filer++) {
+            long now = waiting.get(filer) > 0 ? responses.get(filer) : -1;
+            boolean isStalled = now >= 0 && now == checkedResponses[filer];
+            checkedResponses[filer] = now;
+            if (isStalled && !responds(filer)) leave(filer);
+        }
+    }
+
+    private void leave(int silent) {
+        for (int i = 1; i < filers.size(); i++) {
+            int other = (silent + i) % filers.size();
+            if (!responds(other)) continue;
+            preferred = other;
+            channels.abort(filers.get(silent));
+            return;
+        }
+    }
+
+    private boolean responds(int filer) {
+        try {
+            SeaweedFilerGrpc.newBlockingStub(channels.to(filers.get(filer)))
+                    .withDeadlineAfter(PROBE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                    .lookupDirectoryEntry(PROBE);
+            return true;
+        } catch (StatusRuntimeException e) {
+            // The call is cancelled when the client is closed.
+            return !FilerCalls.hasNoResponse(e.getStatus()) && e.getStatus().getCode() != Status.Code.CANCELLED;
+        }
+    }
+
+    @Override
+    public void close() {
+        checks.close();
+    }
+}
