@@ -181,6 +181,14 @@ public interface FileTree extends EntryLookup {
     default void addCache(List<EntryPath> directories, Loader loader) {}
 
     /**
+     * Registers a cache of the buckets' entries that is filled on demand. After {@link #refreshCaches}, it has been cleared
+     * if a bucket has changed. Unlike {@link #watch}, this does not subscribe to a remote filer.
+     */
+    default void addBucketCache(Runnable clear) {
+        addCache(List.of(buckets()), clear::run);
+    }
+
+    /**
      * Makes all {@linkplain #addCache caches} reflect every change that was acknowledged before this call. With a
      * remote or replicated filer, this blocks for one request that concurrent callers share.
      *

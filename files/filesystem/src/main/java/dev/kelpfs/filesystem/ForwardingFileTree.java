@@ -121,6 +121,11 @@ public abstract class ForwardingFileTree implements FileTree {
     }
 
     @Override
+    public void addBucketCache(Runnable clear) {
+        files.addBucketCache(clear);
+    }
+
+    @Override
     public void refreshCaches() throws IOException {
         files.refreshCaches();
     }

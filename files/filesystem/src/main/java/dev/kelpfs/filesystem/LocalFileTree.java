@@ -49,6 +49,11 @@ public final class LocalFileTree implements FileTree {
     }
 
     @Override
+    public void addBucketCache(Runnable clear) {
+        watch(buckets(), clear);
+    }
+
+    @Override
     public void refreshCaches() throws IOException {
         if (files.log().isCurrent()) return;
         MemoryReads.requireBlockingAllowed();

@@ -81,6 +81,17 @@ final class Entries {
      * @param maxBytes the page ends with the entry that exceeds this size
      */
     List<Entry> page(EntryPath directory, NameRange range, int limit, int maxBytes) throws IOException {
+        for (NameRange rest = range; ; ) {
+            List<Entry> listed = unresolvedPage(directory, rest, limit, maxBytes);
+            List<Entry> page = new ArrayList<>(listed.size());
+            for (Entry entry : listed) resolved(directory, entry).ifPresent(page::add);
+            if (listed.isEmpty() || !page.isEmpty()) return page;
+            rest = range.continuedAfter(listed.getLast().getName());
+        }
+    }
+
+    private List<Entry> unresolvedPage(EntryPath directory, NameRange range, int limit, int maxBytes)
+            throws IOException {
         List<Entry> page = new ArrayList<>();
         int[] bytes = new int[1];
         reader.get().list(directory, range.expecting(limit), entry -> {
@@ -88,10 +99,15 @@ final class Entries {
             bytes[0] += entry.getSerializedSize();
             return page.size() < limit && bytes[0] < maxBytes;
         });
-        for (int i = 0; i < page.size(); i++) {
-            if (!page.get(i).getHardLinkId().isEmpty()) page.set(i, shared(page.get(i)));
-        }
         return page;
+    }
+
+    /** Resolves a listed entry, or returns empty if it was unlinked since. */
+    private Optional<Entry> resolved(EntryPath directory, Entry listed) throws IOException {
+        if (listed.getHardLinkId().isEmpty()) return Optional.of(listed);
+        Optional<Entry> shared = sharedState(listed);
+        // Listings take no locks, and the last unlink removes the shared state.
+        return shared.isPresent() ? shared : stored(directory.child(listed.getName()));
     }
 
     /** Returns whether the directory is empty, ignoring expired entries. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.rules.PathRules;
@@ -12,6 +13,8 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +66,16 @@ class HardLinksTest {
         deletesBeforeSharedRead = true;
 
         assertThat(namespace.find(FIRST)).isEmpty();
+    }
+
+    @Test
+    void listingThatRacesWithTheLastUnlinkDoesNotReturnOldContent() throws Exception {
+        deletesBeforeSharedRead = true;
+        List<Entry> listed = new ArrayList<>();
+
+        namespace.list(EntryPath.ROOT, NameRange.ALL, listed::add);
+
+        assertThat(listed).isEmpty();
     }
 
     private void deleteBoth() {

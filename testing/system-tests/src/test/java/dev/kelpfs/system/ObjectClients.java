@@ -40,7 +40,7 @@ final class ObjectClients implements AutoCloseable {
     private final String bucket;
     private final List<String> mounts = new ArrayList<>();
     private final Map<String, Transport> transports = new ConcurrentHashMap<>();
-    private final HttpFiles http = new HttpFiles(Duration.ofSeconds(15));
+    private final HttpFiles http = new HttpFiles(Duration.ofSeconds(5));
 
     /** Platform threads, because a call to a mount would block the carrier of a virtual thread. */
     private final ExecutorService threads = Executors.newCachedThreadPool();

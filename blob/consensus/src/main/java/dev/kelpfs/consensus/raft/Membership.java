@@ -76,7 +76,7 @@ public final class Membership {
      * Replaces the members {@code before} with exactly {@code after}. New members catch up on all committed entries
      * before they vote.
      *
-     * @throws IOException if the change was not committed: this master is not the leader, another change is in
+     * @throws IOException if the change was not committed: this member is not the leader, another change is in
      *     progress, the members no longer equal {@code before}, a new member is unreachable, or no majority agreed
      *     within a minute
      */
@@ -113,10 +113,11 @@ public final class Membership {
                 delayMillis = Math.min(2 * delayMillis, MAX_EMPTY_ENTRY_DELAY.toMillis());
                 if (delayMillis < MAX_EMPTY_ENTRY_DELAY.toMillis()) continue;
                 LOG.info("The membership change is taking a long time; if it does not finish, check that a majority"
-                        + " of the masters is up");
+                        + " of the members is up");
             }
-            throw new IOException("the membership change did not complete within a minute, but may still do so;"
-                    + " make sure that a majority of the masters is up, and check the members with cluster.raft.ps");
+            throw new IOException(
+                    "the membership change did not complete within a minute, but may still do so;"
+                            + " make sure that a majority of the members is up, and list them with cluster.raft.ps (masters) or cluster.filers");
         } catch (ExecutionException e) {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new IOException(String.valueOf(cause.getMessage()), cause);
@@ -164,7 +165,7 @@ public final class Membership {
         try {
             return division.getRaftLog().getNextIndex();
         } catch (IllegalStateException e) {
-            throw new IOException("this master's log is closed", e);
+            throw new IOException("this member's Raft log is closed", e);
         }
     }
 
@@ -184,6 +185,6 @@ public final class Membership {
         if (reply.isSuccess()) return;
         RaftException reason = reply.getException();
         throw new IOException(
-                reason == null ? "the masters rejected the change" : String.valueOf(reason.getMessage()), reason);
+                reason == null ? "the Raft group rejected the change" : String.valueOf(reason.getMessage()), reason);
     }
 }

@@ -121,7 +121,7 @@ final class SilenceTolerance implements AutoCloseable {
         ElectionDelay after = delay.updateAndGet(next);
         if (after.addedNanos() > before.addedNanos()) {
             LOG.debug(
-                    "Delaying elections by {} ms because masters are slow",
+                    "Delaying elections by {} ms because members are slow",
                     after.at(ticker.nanos()).toMillis());
         }
     }

@@ -267,6 +267,13 @@ public final class FilerGroup implements AutoCloseable {
             if (conflict.isEmpty()) serveStandalone();
             return conflict;
         }
+        Optional<String> original =
+                filers.servingCopy(log.signature(), record.getMembersList(), started().self::isSameServer);
+        if (original.isPresent() && member == null) {
+            return Optional.of("filer " + original.get()
+                    + " is serving another copy of this metadata store, and each would delete data that"
+                    + " the other uses. Stop one of them; to add a filer, start it with an empty store");
+        }
         GroupDecision.Local local = new GroupDecision.Local(
                 log.signature(),
                 !placed.isDone() && log.suspension().isPresent() && isEmpty(),

@@ -72,15 +72,29 @@ public record OtherFilers(KelpClient masters, RpcChannels channels, String group
                 .toList();
     }
 
+    /** Returns one of the filers that is serving a standalone store with this signature. */
+    Optional<String> servingCopy(int signature, List<String> filers, Predicate<ServerAddress> isSelf) {
+        return filers.stream()
+                .map(ServerAddress::parse)
+                .filter(filer -> !isSelf.test(filer)
+                        && status(filer)
+                                .filter(status -> status.getStore() == signature && isStandalone(status))
+                                .isPresent())
+                .map(ServerAddress::http)
+                .findFirst();
+    }
+
+    private static boolean isStandalone(FilerGroupStatus status) {
+        return status.getRaftGroup().isEmpty() && status.getProblem().isEmpty();
+    }
+
     /** Returns the metadata leader, if one of the filers is in contact with it or serves standalone. */
     Optional<String> leaderAmong(List<String> filers) {
         return filers.stream()
-                .flatMap(filer -> status(ServerAddress.parse(filer))
-                        .map(status -> status.getRaftGroup().isEmpty()
-                                        && status.getProblem().isEmpty()
-                                ? filer
-                                : status.getLeader())
-                        .stream())
+                .flatMap(
+                        filer -> status(ServerAddress.parse(filer))
+                                .map(status -> isStandalone(status) ? filer : status.getLeader())
+                                .stream())
                 .filter(leader -> !leader.isEmpty())
                 .findFirst();
     }

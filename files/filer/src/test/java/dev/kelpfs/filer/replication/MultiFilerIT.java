@@ -29,7 +29,10 @@ import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -194,6 +197,24 @@ class MultiFilerIT {
         try (Server alone = member("unrelated", "elsewhere");
                 FilerClient client = client(alone)) {
             assertThat(read(client, "/mine")).isEqualTo("kept");
+        }
+    }
+
+    @Test
+    void cloneOfAStandaloneStoreIsRejectedWhileTheOriginalServes() throws Exception {
+        try (Server original = member("original", "cloned");
+                FilerClient client = client(original)) {
+            store(client, "/file", "data");
+        }
+        Path source = directory.resolve("original");
+        try (Stream<Path> files = Files.walk(source)) {
+            for (Path file : files.toList())
+                Files.copy(file, directory.resolve("clone").resolve(source.relativize(file)));
+        }
+
+        try (Server _ = member("original", "cloned")) {
+            assertThatThrownBy(() -> member("clone", "cloned"))
+                    .hasMessageContaining("another copy of this metadata store");
         }
     }
 

@@ -27,7 +27,7 @@ public final class FileLocks {
     /** Locks by file. */
     @GuardedBy("this")
     private final Map<String, List<PosixLockRange>> files = new HashMap<>();
-    /** Time of each session's last keep-alive. */
+    /** Time of each session's last keep-alive or granted lock. */
     @GuardedBy("this")
     private final Map<Long, Long> sessions = new HashMap<>();
 
@@ -64,6 +64,8 @@ public final class FileLocks {
         List<PosixLockRange> locks = files.computeIfAbsent(file, none -> new ArrayList<>());
         if (locks.size() >= MAX_LOCKS_PER_FILE) return new Result.RetryLater();
         put(locks, requested);
+        // The client may die before its first keep-alive.
+        sessions.put(requested.getSid(), ticker.nanos());
         return new Result.Granted();
     }
 

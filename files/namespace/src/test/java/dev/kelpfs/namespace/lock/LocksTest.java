@@ -111,6 +111,16 @@ class LocksTest {
         assertThat(locks.lock("f", range(1, WRITE, 0, 9))).isInstanceOf(Result.Granted.class);
     }
 
+    @Test
+    void lockExpiresIfItsClientDiesBeforeTheFirstKeepAlive() {
+        FileLocks locks = started();
+        locks.lock("f", range(1, WRITE, 0, 9));
+
+        seconds.addAndGet(15);
+
+        assertThat(locks.lock("f", range(2, WRITE, 0, 9))).isInstanceOf(Result.Granted.class);
+    }
+
     private FileLocks started() {
         FileLocks locks = new FileLocks(ticker());
         seconds.addAndGet(10);

@@ -18,14 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks up bucket owners and the Deny statements of bucket policies. Results are cached briefly because they are needed
+ * Looks up bucket owners and the Deny statements of bucket policies. Results are cached until a bucket changes, because they are needed
  * for every file in a listing. Thread-safe.
  */
 final class BucketDenials {
     private static final Logger LOG = LoggerFactory.getLogger(BucketDenials.class);
     private static final String ATTRIBUTE = "s3-bucket-policy";
     private static final String OWNER = "Seaweed-X-Amz-Owner";
+    /** A safety net for callers that do not refresh the caches of a remote filer. */
     private static final Duration CACHE_TTL = Duration.ofSeconds(2);
+
     private static final int MAX_CACHE_SIZE = 1000;
 
     /**
@@ -43,7 +45,7 @@ final class BucketDenials {
     BucketDenials(FileTree files, InstantSource clock) {
         this.files = files;
         this.clock = clock;
-        files.addCache(List.of(files.buckets()), () -> cache = new ConcurrentHashMap<>());
+        files.addBucketCache(() -> cache = new ConcurrentHashMap<>());
     }
 
     /**

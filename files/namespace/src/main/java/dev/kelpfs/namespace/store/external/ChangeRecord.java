@@ -131,7 +131,8 @@ final class ChangeRecord {
 
     /** Keeps a deposed filer's record from arriving late, in which case the next startup would replay it over newer rows. */
     void fence() throws IOException {
-        database.write(List.of(new RowChange.Delete(directory, OPEN)));
+        // An existing record is replaced or deleted by the next change anyway.
+        if (!mayExist) database.write(List.of(new RowChange.Delete(directory, OPEN)));
     }
 
     /** Marks the write-ahead record as deleted from the database. */

@@ -73,7 +73,6 @@ public final class ExternalStore implements EntryStore {
         this.rollbacks = new PendingRollbacks(database, ticker);
         Optional<ChangeRecord.Recorded> last = record.read();
         if (last.isPresent()) completeAfterCrash(last.get());
-        else record.fence();
         rollbacks.resume();
         rollbacks.restoreAll();
         this.journals = new JournalRows(database);
@@ -108,6 +107,7 @@ public final class ExternalStore implements EntryStore {
         PathDatabases database = connect(config, clock, owner);
         try {
             ExternalStore store = new ExternalStore(database, clock, owner.ticker());
+            store.record.fence();
             LOG.info("metadata is stored in {}", database);
             return store;
         } catch (IOException | RuntimeException e) {
