@@ -8,6 +8,7 @@ import java.io.File;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -49,7 +50,7 @@ final class Servers {
     static BlobStore launchCombined(Workspace workspace, String... flags) {
         InetSocketAddress master = workspace.reserve();
         InetSocketAddress volume = workspace.reserve();
-        ManagedProcess process = workspace.start(workspace
+        ProcessPlan plan = workspace
                 .weed(
                         "server",
                         "server",
@@ -57,9 +58,12 @@ final class Servers {
                         "-dir=data",
                         "-master.port=" + master.getPort(),
                         "-volume.port=" + volume.getPort())
-                .withArguments(flags)
-                .withEnvironment("AWS_ACCESS_KEY_ID", ACCESS_KEY)
-                .withEnvironment("AWS_SECRET_ACCESS_KEY", SECRET_KEY));
+                .withArguments(flags);
+        // With a key, the other protocols would require a login too.
+        if (List.of(flags).contains("-s3"))
+            plan = plan.withEnvironment("AWS_ACCESS_KEY_ID", ACCESS_KEY)
+                    .withEnvironment("AWS_SECRET_ACCESS_KEY", SECRET_KEY);
+        ManagedProcess process = workspace.start(plan);
         return new BlobStore(new Endpoint(process, master), new Endpoint(process, volume));
     }
 
