@@ -23,11 +23,11 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-identity</artifactId></dependency>
-    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
     <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-core</artifactId></dependency>
     <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-sftp</artifactId></dependency>
     <dependency><groupId>org.apache.sshd</groupId><artifactId>sshd-scp</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer</artifactId><scope>test</scope></dependency>
   </dependencies>

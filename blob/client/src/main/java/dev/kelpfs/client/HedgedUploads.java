@@ -134,7 +134,7 @@ final class HedgedUploads implements AutoCloseable {
                     && !options.retryTimeout().isZero()) {
                 Optional<Event<T>> event = searches == 0
                         ? delay.await(race, transfer)
-                        : race.next(TimeLimit.shorter(RetryPolicy.delayAfter(searches), MAX_SEARCH_INTERVAL));
+                        : race.next(TimeLimit.shorter(RetryPolicy.BACKOFF.after(searches), MAX_SEARCH_INTERVAL));
                 if (event.isPresent()) return event.get();
                 searches++;
                 running.forEach(id -> id.servers().forEach(reports::suspect));

@@ -45,7 +45,7 @@ final class TokenProvider {
         this.ownReadTokens = ownReadTokens;
         this.timeout = options.requestTimeout();
         this.scheme = options.tls().http().scheme();
-        this.http = new LazyHttpClient(
+        this.http = new LazyHttpClient(() ->
                 options.tls().http().client().connectTimeout(CONNECT_TIMEOUT).executor(threads));
     }
 

@@ -1,7 +1,7 @@
 package dev.kelpfs.client;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,12 +20,7 @@ public final class UnresponsiveServers {
     private final Cache<String, Boolean> unresponsive;
 
     public UnresponsiveServers(Ticker ticker) {
-        this.unresponsive = Caffeine.newBuilder()
-                .maximumSize(MAX_SERVERS)
-                .expireAfterWrite(TTL)
-                .ticker(ticker::nanos)
-                .executor(Runnable::run)
-                .build();
+        this.unresponsive = Caches.expiring(MAX_SERVERS, TTL, ticker);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.kelpfs.client;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.kelpfs.client.MasterClient.VolumeLookup;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.VolumeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,12 +50,7 @@ final class VolumeLocations {
         this.lookUp = lookUp;
         this.random = random;
         this.dataCenter = options.behavior().dataCenter();
-        this.lookedUp = Caffeine.newBuilder()
-                .maximumSize(MAX_CACHED)
-                .expireAfterWrite(CACHE_TTL)
-                .ticker(options.ticker()::nanos)
-                .executor(Runnable::run)
-                .build();
+        this.lookedUp = Caches.expiring(MAX_CACHED, CACHE_TTL, options.ticker());
         this.pendingLookups =
                 Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
     }

@@ -26,7 +26,7 @@ final class VolumeServerClient {
 
     VolumeServerClient(ClientOptions options, Executor threads) {
         this.options = options;
-        this.http = new LazyHttpClient(options.tls()
+        this.http = new LazyHttpClient(() -> options.tls()
                 .http()
                 .client()
                 .connectTimeout(CONNECT_TIMEOUT)

@@ -3,6 +3,7 @@ package dev.kelpfs.core.tls;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.net.http.HttpClient;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * takes 100 ms to create. Thread-safe.
  */
 public final class LazyHttpClient {
-    private final HttpClient.Builder settings;
+    private final Supplier<HttpClient.Builder> settings;
 
     @GuardedBy("this")
     private @Nullable HttpClient client;
@@ -18,16 +19,16 @@ public final class LazyHttpClient {
     /**
      * Creates the lazy client.
      *
-     * @param settings a fully configured builder, which must not be modified afterwards
+     * @param settings supplies the configured builder, on first use
      */
-    public LazyHttpClient(HttpClient.Builder settings) {
+    public LazyHttpClient(Supplier<HttpClient.Builder> settings) {
         this.settings = settings;
     }
 
     public synchronized HttpClient get() {
         HttpClient current = client;
         if (current == null) {
-            current = settings.build();
+            current = settings.get().build();
             client = current;
         }
         return current;

@@ -1,8 +1,8 @@
 package dev.kelpfs.master.follower;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.json.JsonText;
+import dev.kelpfs.core.tls.LazyHttpClient;
 import dev.kelpfs.core.tls.PeerHttpSettings;
 import dev.kelpfs.http.BodyReader;
 import dev.kelpfs.http.BodySink;
@@ -27,7 +27,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,8 +80,7 @@ public final class HttpForwarder implements AutoCloseable {
     private final ExecutorService threads;
     private final PeerHttpSettings outgoing;
     /** Created lazily, because only followers forward requests. */
-    @GuardedBy("this")
-    private @Nullable HttpClient client;
+    private final LazyHttpClient http;
 
     /**
      * Creates a forwarder.
@@ -103,17 +101,10 @@ public final class HttpForwarder implements AutoCloseable {
         this.responseWaiter = responseWaiter;
         this.self = self;
         this.threads = threads;
-    }
-
-    private synchronized HttpClient client() {
-        if (client == null) {
-            client = outgoing.client()
-                    .connectTimeout(CONNECT_TIMEOUT)
-                    .followRedirects(HttpClient.Redirect.NEVER)
-                    .executor(threads)
-                    .build();
-        }
-        return client;
+        this.http = new LazyHttpClient(() -> outgoing.client()
+                .connectTimeout(CONNECT_TIMEOUT)
+                .followRedirects(HttpClient.Redirect.NEVER)
+                .executor(threads));
     }
 
     /**
@@ -144,7 +135,8 @@ public final class HttpForwarder implements AutoCloseable {
         try {
             waitQueue.callLeader(leader -> {
                 URI probeUri = URI.create(outgoing.scheme() + leader.address().http() + "/cluster/healthz");
-                return client().send(
+                return http.get()
+                        .send(
                                 HttpRequest.newBuilder(probeUri)
                                         .timeout(CONNECT_TIMEOUT)
                                         .build(),
@@ -257,7 +249,8 @@ public final class HttpForwarder implements AutoCloseable {
             throws IOException, InterruptedException, LeaderWaitQueue.RetryableException,
                     LeaderResponseWaiter.LeaderLostException {
         try {
-            return responseWaiter.await(leader, client().sendAsync(request, BodyHandlers.ofInputStream()), idempotent);
+            return responseWaiter.await(
+                    leader, http.get().sendAsync(request, BodyHandlers.ofInputStream()), idempotent);
         } catch (ExecutionException e) {
             Throwable cause = e.getCause();
             boolean notSent = body.isUnsent()
@@ -305,8 +298,8 @@ public final class HttpForwarder implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        if (client != null) client.shutdownNow();
+    public void close() {
+        http.ifCreated().ifPresent(HttpClient::shutdownNow);
     }
 
     /** A request body. Small bodies are buffered so that they can be resent; larger ones are streamed once. */

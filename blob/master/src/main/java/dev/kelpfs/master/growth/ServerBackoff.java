@@ -1,6 +1,7 @@
 package dev.kelpfs.master.growth;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.Ticker;
 import java.time.Duration;
 import java.util.HashMap;
@@ -13,12 +14,11 @@ import java.util.Optional;
  * not exclude a server for a full minute. Thread-safe.
  */
 final class ServerBackoff {
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
     /** Maximum number of servers with a tracked failure. The table is cleared when it reaches this size. */
     private static final int MAX_SERVERS = 10_000;
 
-    private record Failure(long sinceNanos, Duration backoff, String reason) {}
+    private record Failure(long sinceNanos, int count, String reason) {}
 
     private final Ticker ticker;
 
@@ -37,9 +37,8 @@ final class ServerBackoff {
     synchronized void failed(String nodeId, long startNanos, String reason) {
         Failure before = failures.get(nodeId);
         if (before != null && startNanos - before.sinceNanos < 0) return;
-        Duration backoff = before == null ? INITIAL_BACKOFF : shorter(before.backoff.plus(before.backoff), MAX_BACKOFF);
         if (before == null && failures.size() >= MAX_SERVERS) failures.clear();
-        failures.put(nodeId, new Failure(ticker.nanos(), backoff, reason));
+        failures.put(nodeId, new Failure(ticker.nanos(), before == null ? 1 : before.count + 1, reason));
     }
 
     synchronized void succeeded(String nodeId) {
@@ -49,12 +48,8 @@ final class ServerBackoff {
     /** Returns the reason for the server's last failure, or empty if the server is not in backoff. */
     synchronized Optional<String> reason(String nodeId) {
         Failure failure = failures.get(nodeId);
-        if (failure == null || ticker.since(failure.sinceNanos).compareTo(failure.backoff) >= 0)
+        if (failure == null || ticker.since(failure.sinceNanos).compareTo(BACKOFF.after(failure.count)) >= 0)
             return Optional.empty();
         return Optional.of(failure.reason);
-    }
-
-    private static Duration shorter(Duration a, Duration b) {
-        return a.compareTo(b) < 0 ? a : b;
     }
 }

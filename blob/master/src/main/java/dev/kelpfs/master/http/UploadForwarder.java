@@ -1,6 +1,6 @@
 package dev.kelpfs.master.http;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.tls.LazyHttpClient;
 import dev.kelpfs.core.tls.PeerHttpSettings;
 import dev.kelpfs.http.BodyReader;
 import dev.kelpfs.http.RequestBodyException;
@@ -37,12 +37,10 @@ public final class UploadForwarder implements AutoCloseable {
     private static final Duration UPLOAD_TIMEOUT = Duration.ofMinutes(30);
     private static final int SUCCESS_END = 300;
 
-    private final Executor threads;
     private final RandomGenerator random;
     private final PeerHttpSettings outgoing;
     /** Created lazily, because most masters never receive an upload. */
-    @GuardedBy("this")
-    private @Nullable HttpClient client;
+    private final LazyHttpClient http;
 
     /**
      * Creates a forwarder.
@@ -52,7 +50,8 @@ public final class UploadForwarder implements AutoCloseable {
      */
     public UploadForwarder(Executor threads, RandomGenerator random, PeerHttpSettings outgoing) {
         this.outgoing = outgoing;
-        this.threads = threads;
+        this.http = new LazyHttpClient(
+                () -> outgoing.client().connectTimeout(CONNECT_TIMEOUT).executor(threads));
         this.random = random;
     }
 
@@ -86,7 +85,7 @@ public final class UploadForwarder implements AutoCloseable {
         pairs.forEach(request::header);
         HttpResponse<byte[]> response;
         try {
-            response = client().send(request.build(), BodyHandlers.ofByteArray());
+            response = http.get().send(request.build(), BodyHandlers.ofByteArray());
         } catch (IOException e) {
             IOException reason = content.failure;
             if (reason != null) throw reason;
@@ -138,21 +137,10 @@ public final class UploadForwarder implements AutoCloseable {
         return text.replace('\r', ' ').replace('\n', ' ');
     }
 
-    private synchronized HttpClient client() {
-        HttpClient known = client;
-        if (known != null) return known;
-        HttpClient created = outgoing.client()
-                .connectTimeout(CONNECT_TIMEOUT)
-                .executor(threads)
-                .build();
-        client = created;
-        return created;
-    }
-
     /** Aborts any uploads in progress. */
     @Override
-    public synchronized void close() {
-        if (client != null) client.shutdownNow();
+    public void close() {
+        http.ifCreated().ifPresent(HttpClient::shutdownNow);
     }
 
     /**

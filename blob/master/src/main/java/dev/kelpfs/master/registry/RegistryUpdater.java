@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.Registry;
 import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.master.topology.LiveTopology;
@@ -44,13 +45,9 @@ public final class RegistryUpdater implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RegistryUpdater.class);
     /** Maximum number of servers diffed in one round. */
     private static final int NODES_PER_ROUND = 8;
-    /**
-     * Initial retry backoff, doubled after each consecutive failure. Kept short because new volumes are not writable
-     * until the commit succeeds.
-     */
-    private static final Duration INITIAL_BACKOFF = Duration.ofMillis(20);
+    /** Kept short because new volumes are not writable until the commit succeeds. */
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofMillis(20), Duration.ofSeconds(1));
 
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
     private static final int MAX_LISTED_VOLUMES = 20;
 
     /**
@@ -231,16 +228,15 @@ public final class RegistryUpdater implements AutoCloseable {
     }
 
     private void work() {
-        Duration backoff = INITIAL_BACKOFF;
+        int failures = 0;
         try {
             while (true) {
                 List<String> round = next();
                 if (commit(round)) {
-                    backoff = INITIAL_BACKOFF;
+                    failures = 0;
                     continue;
                 }
-                ticker.sleep(backoff);
-                backoff = backoff.plus(backoff).compareTo(MAX_BACKOFF) < 0 ? backoff.plus(backoff) : MAX_BACKOFF;
+                ticker.sleep(BACKOFF.after(++failures));
                 round.forEach(this::compare);
             }
         } catch (InterruptedException e) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.master.repair;
 
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.plan.VolumeStep;
@@ -17,9 +18,7 @@ import java.util.function.Predicate;
  * how long each step has been pending and which steps have failed. Not thread-safe.
  */
 final class RepairSchedule {
-    private static final long INITIAL_BACKOFF_NANOS = Duration.ofSeconds(30).toNanos();
-    private static final long MAX_BACKOFF_NANOS = Duration.ofHours(1).toNanos();
-    private static final int MAX_DOUBLINGS = 10;
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(30), Duration.ofHours(1));
 
     private final RepairSettings settings;
     private final Map<VolumeId, Failure> failures = new HashMap<>();
@@ -111,8 +110,7 @@ final class RepairSchedule {
     private boolean isInBackoff(VolumeId id, long nowNanos) {
         Failure last = failures.get(id);
         if (last == null) return false;
-        long backoff = Math.min(MAX_BACKOFF_NANOS, INITIAL_BACKOFF_NANOS << Math.min(last.count - 1, MAX_DOUBLINGS));
-        return nowNanos - last.atNanos < backoff;
+        return nowNanos - last.atNanos < BACKOFF.after(last.count).toNanos();
     }
 
     /** Restarts all grace periods. Called when scans are skipped, since the recorded start times then become stale. */

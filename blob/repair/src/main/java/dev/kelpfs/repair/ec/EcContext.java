@@ -1,5 +1,6 @@
 package dev.kelpfs.repair.ec;
 
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.repair.step.Cancellation;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.rpc.RpcChannels;
@@ -27,10 +28,8 @@ public record EcContext(
         Consumer<String> progress,
         long bytesPerSecond,
         Cancellation cancellation) {
-    private static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofMillis(10), Duration.ofSeconds(1));
     private static final int MAX_POLLS = 60;
-    private static final int INITIAL_BACKOFF_MILLIS = 10;
-    private static final int MAX_DOUBLINGS = 10;
 
     /** Creates a context without cancellation that uses the servers' own rate limits. */
     public EcContext(
@@ -69,8 +68,7 @@ public record EcContext(
         for (int attempt = 0; attempt < MAX_POLLS; attempt++) {
             EcCluster now = master.cluster();
             if (condition.test(now)) return now;
-            Duration backoff = Duration.ofMillis((long) INITIAL_BACKOFF_MILLIS << Math.min(attempt, MAX_DOUBLINGS));
-            sleeper.sleep(backoff.compareTo(MAX_BACKOFF) < 0 ? backoff : MAX_BACKOFF);
+            sleeper.sleep(BACKOFF.after(attempt + 1));
         }
         throw new StepFailedException("timed out waiting for the master to see " + what + "; check the server logs");
     }

@@ -1,5 +1,7 @@
 package dev.kelpfs.storage.ec;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.ShardRatio;
 import java.util.Arrays;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,7 +22,7 @@ public final class ReedSolomon {
     private final CodingMatrix all;
 
     /** Kernel cache. Building a kernel takes longer than applying it to a small file. */
-    private final ConcurrentHashMap<KernelKey, MatrixKernel> kernels = new ConcurrentHashMap<>();
+    private final Cache<KernelKey, MatrixKernel> kernels = Caches.bounded(MAX_CACHED);
 
     /** Cache key: the input and output shard masks, and whether the input is long enough for the bitwise kernel. */
     private record KernelKey(int from, int shards, boolean isLong) {}
@@ -61,8 +63,7 @@ public final class ReedSolomon {
             throw new IllegalArgumentException("invalid shards " + Arrays.toString(ShardBits.numbers(outputBits))
                     + " requested from a code with " + ratio.total() + " shards");
         }
-        if (kernels.size() > MAX_CACHED) kernels.clear();
-        kernels.computeIfAbsent(new KernelKey(fromBits, outputBits, bytes >= BITWISE_THRESHOLD_BYTES), this::kernel)
+        kernels.get(new KernelKey(fromBits, outputBits, bytes >= BITWISE_THRESHOLD_BYTES), this::kernel)
                 .multiply(from, outputs, bytes);
     }
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.ec;
 
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
@@ -29,8 +30,7 @@ import org.slf4j.LoggerFactory;
 final class JournalSync {
     private static final Logger LOG = LoggerFactory.getLogger(JournalSync.class);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(2);
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(1);
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     private final EcStore store;
     private final ShardLocations locations;
@@ -89,15 +89,15 @@ final class JournalSync {
 
     private void syncUntilComplete(EcVolume volume, CountDownLatch run) {
         Set<ServerAddress> compared = new HashSet<>();
-        Duration backoff = INITIAL_BACKOFF;
         try {
-            // Later rounds get a longer timeout, since no read is waiting and a long journal may need it.
-            while (!syncRound(volume, compared, backoff.compareTo(READ_TIMEOUT) > 0 ? backoff : READ_TIMEOUT)) {
+            for (int round = 1; ; round++) {
+                Duration backoff = BACKOFF.after(round);
+                // Later rounds get a longer timeout, since no read is waiting and a long journal may need it.
+                if (syncRound(volume, compared, backoff.compareTo(READ_TIMEOUT) > 0 ? backoff : READ_TIMEOUT)) return;
                 run.countDown();
                 ticker.sleep(backoff);
                 boolean isReplaced = runs.getOrDefault(volume.id(), run) != run;
                 if (isReplaced || store.volume(volume.id()).orElse(null) != volume) return;
-                backoff = Duration.ofNanos(Math.min(2 * backoff.toNanos(), MAX_BACKOFF.toNanos()));
             }
         } catch (IOException | InterruptedException e) {
             LOG.debug("deletion sync for volume {} was interrupted", volume.id());

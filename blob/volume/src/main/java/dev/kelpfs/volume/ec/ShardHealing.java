@@ -1,8 +1,8 @@
 package dev.kelpfs.volume.ec;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
@@ -83,12 +83,7 @@ final class ShardHealing {
         this.self = self;
         this.ticker = ticker;
         this.bytesPerSecond = bytesPerSecond;
-        this.unrecoverable = Caffeine.newBuilder()
-                .maximumSize(MAX_UNRECOVERABLE)
-                .expireAfterWrite(UNRECOVERABLE_TTL)
-                .ticker(ticker::nanos)
-                .executor(Runnable::run)
-                .build();
+        this.unrecoverable = Caches.expiring(MAX_UNRECOVERABLE, UNRECOVERABLE_TTL, ticker);
     }
 
     /** Records that no combination of shards yields a valid record. */

@@ -191,7 +191,9 @@ public final class HeartbeatLoop implements AutoCloseable {
             // During an election all masters reject heartbeats. Use the maximum backoff: the masters announce the new
             // leader as soon as it is elected.
             while (pause(
-                    unreachable && watcher.isWatchingOwnCluster() ? ReconnectPolicy.MAX_BACKOFF : selector.backoff())) {
+                    unreachable && watcher.isWatchingOwnCluster()
+                            ? ReconnectPolicy.BACKOFF.max()
+                            : selector.backoff())) {
                 unreachable = false;
                 Optional<ServerAddress> newer = takeNewLeader();
                 selector = selector.withSeeds(watcher.masters());

@@ -1,6 +1,7 @@
 package dev.kelpfs.volume.heartbeat;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;
@@ -31,12 +32,12 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderWatcher implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderWatcher.class);
-    private static final Duration RETRY_BACKOFF = Duration.ofMillis(200);
+
     /**
-     * Maximum number of backoff doublings when reconnecting to a master that is down while other masters report the
+     * The backoff when reconnecting to a master that is down while other masters report the
      * leader. Backing off matters because a cluster may have thousands of servers.
      */
-    private static final int MAX_BACKOFF_DOUBLINGS = 4;
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofMillis(200), Duration.ofMillis(3200));
 
     private static final Duration SEAWEED_RETRY_INTERVAL = Duration.ofSeconds(30);
     private static final int MAX_MASTERS = 64;
@@ -222,9 +223,7 @@ final class LeaderWatcher implements AutoCloseable {
      * @param othersReportLeader whether another master is reporting the leader
      */
     static Duration backoffAfter(int failures, boolean othersReportLeader) {
-        return othersReportLeader
-                ? Duration.ofNanos(RETRY_BACKOFF.toNanos() << Math.min(failures, MAX_BACKOFF_DOUBLINGS))
-                : RETRY_BACKOFF;
+        return othersReportLeader ? BACKOFF.after(failures + 1) : BACKOFF.initial();
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.heartbeat;
 
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.ServerAddress;
 import java.time.Duration;
 import java.util.List;
@@ -22,18 +23,14 @@ import java.util.Optional;
  */
 record ReconnectPolicy(
         List<ServerAddress> seeds, int position, Optional<ServerAddress> redirect, int failures, int duplicates) {
-    /** The initial backoff, which doubles every round. */
-    static final Duration MIN_BACKOFF = Duration.ofMillis(50);
-
-    static final Duration MAX_BACKOFF = Duration.ofSeconds(1);
+    /** The backoff after each round of all masters. */
+    static final Backoff BACKOFF = Backoff.doubling(Duration.ofMillis(50), Duration.ofSeconds(1));
 
     /**
      * Number of consecutive duplicate-directory responses after which this server stops, so that no directory is served
      * twice.
      */
     static final int MAX_DUPLICATES = 4;
-
-    private static final int MAX_BACKOFF_DOUBLINGS = 5;
 
     /**
      * Initial timeout for the response to the first heartbeat. A live master responds immediately, unless a very large
@@ -60,9 +57,7 @@ record ReconnectPolicy(
     Duration backoff() {
         if (duplicates > 0) return Duration.ofSeconds(1L << duplicates);
         int rounds = failures / (seeds.size() + 1);
-        if (rounds == 0) return Duration.ZERO;
-        Duration doubled = Duration.ofNanos(MIN_BACKOFF.toNanos() << Math.min(rounds - 1, MAX_BACKOFF_DOUBLINGS));
-        return doubled.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : doubled;
+        return rounds == 0 ? Duration.ZERO : BACKOFF.after(rounds);
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.kelpfs.volume.location;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import java.time.Duration;
@@ -46,10 +46,7 @@ public final class CachedLocations implements ReplicaLocator {
         this.source = source;
         this.ticker = ticker;
         this.threads = threads;
-        this.cache = Caffeine.newBuilder()
-                .maximumSize(MAX_VOLUMES)
-                .executor(Runnable::run)
-                .build();
+        this.cache = Caches.bounded(MAX_VOLUMES);
     }
 
     @Override

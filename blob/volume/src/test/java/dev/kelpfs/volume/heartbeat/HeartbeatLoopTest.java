@@ -162,7 +162,7 @@ class HeartbeatLoopTest {
                 for (int calls = 0; calls < 2; calls++) other.nextEnd();
                 assertThat(Duration.ofNanos(System.nanoTime() - since))
                         .as("time for two unsuccessful attempts")
-                        .isGreaterThan(ReconnectPolicy.MAX_BACKOFF);
+                        .isGreaterThan(ReconnectPolicy.BACKOFF.max());
             }
         }
     }

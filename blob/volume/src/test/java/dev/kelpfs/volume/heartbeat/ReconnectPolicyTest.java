@@ -22,7 +22,7 @@ class ReconnectPolicyTest {
             assertThat(policy.backoff()).isZero();
             policy = policy.failed();
         }
-        assertThat(policy.backoff()).isEqualTo(ReconnectPolicy.MIN_BACKOFF);
+        assertThat(policy.backoff()).isEqualTo(ReconnectPolicy.BACKOFF.initial());
     }
 
     @Test
@@ -31,10 +31,10 @@ class ReconnectPolicyTest {
         Duration before = Duration.ZERO;
         for (int i = 0; i < 100; i++) {
             policy = policy.failed();
-            assertThat(policy.backoff()).isBetween(before, ReconnectPolicy.MAX_BACKOFF);
+            assertThat(policy.backoff()).isBetween(before, ReconnectPolicy.BACKOFF.max());
             before = policy.backoff();
         }
-        assertThat(before).isEqualTo(ReconnectPolicy.MAX_BACKOFF);
+        assertThat(before).isEqualTo(ReconnectPolicy.BACKOFF.max());
     }
 
     /**
@@ -82,7 +82,7 @@ class ReconnectPolicyTest {
     void backsOffOnRedirectLoop() {
         ReconnectPolicy policy = ReconnectPolicy.initial(List.of(A, B));
         for (int i = 0; i < 20; i++) policy = policy.redirectedTo(i % 2 == 0 ? B : A);
-        assertThat(policy.backoff()).isEqualTo(ReconnectPolicy.MAX_BACKOFF);
+        assertThat(policy.backoff()).isEqualTo(ReconnectPolicy.BACKOFF.max());
     }
 
     @Test

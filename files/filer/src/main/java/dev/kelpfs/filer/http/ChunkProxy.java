@@ -99,7 +99,7 @@ public final class ChunkProxy implements AutoCloseable {
         this.access = access;
         this.peers = peers;
         this.unresponsive = unresponsive;
-        this.http = new LazyHttpClient(outgoing.client().connectTimeout(CONNECT_TIMEOUT));
+        this.http = new LazyHttpClient(() -> outgoing.client().connectTimeout(CONNECT_TIMEOUT));
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.kelpfs.filer.http;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.HttpException;
 import java.time.Duration;
@@ -14,12 +14,7 @@ final class CopyRequests {
     private final Cache<String, String> done;
 
     CopyRequests(Ticker ticker) {
-        this.done = Caffeine.newBuilder()
-                .maximumSize(MAX_CACHED)
-                .expireAfterWrite(TTL)
-                .ticker(ticker::nanos)
-                .executor(Runnable::run)
-                .build();
+        this.done = Caches.expiring(MAX_CACHED, TTL, ticker);
     }
 
     /**

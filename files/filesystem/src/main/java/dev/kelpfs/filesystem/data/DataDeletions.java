@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.chunks.ReadsInProgress;
 import dev.kelpfs.client.KelpClient;
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
@@ -36,8 +37,7 @@ public final class DataDeletions implements AutoCloseable {
     private static final int MAX_BATCH_CHUNKS = 10_000;
     private static final Duration LINGER = Duration.ofSeconds(1);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(10);
-    private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(10), Duration.ofMinutes(5));
     /** How long deleted data is retained for downloads at other filers, which this one cannot see. */
     private static final Duration READ_GRACE = Duration.ofSeconds(5);
     /** Maximum time that deleted data is retained for an in-progress download. */
@@ -60,7 +60,7 @@ public final class DataDeletions implements AutoCloseable {
     private boolean hasFailures;
 
     private long retryAtNanos;
-    private Duration backoff = INITIAL_BACKOFF;
+    private int failedPasses;
 
     /** A batch of journal records and their sequence numbers. */
     private record Batch(List<Long> numbers, List<DataDeletion> deletions) {
@@ -141,9 +141,10 @@ public final class DataDeletions implements AutoCloseable {
                     hasFailures = false;
                 }
                 if (deleteBatch()) continue;
-                if (!hasFailures) backoff = INITIAL_BACKOFF;
+                if (!hasFailures) failedPasses = 0;
                 log.awaitAfter(
-                        before, hasFailures ? Duration.ofNanos(Math.max(0, retryAtNanos - ticker.nanos())) : backoff);
+                        before,
+                        hasFailures ? Duration.ofNanos(Math.max(0, retryAtNanos - ticker.nanos())) : BACKOFF.initial());
                 // Linger to batch deletions into fewer requests, unless a client may be waiting to recreate a bucket.
                 if (hasFailures || log.droppedCollections().isEmpty()) Thread.sleep(LINGER);
             }
@@ -212,10 +213,9 @@ public final class DataDeletions implements AutoCloseable {
     private void scheduleRetry(String reason) {
         if (hasFailures) return;
         hasFailures = true;
+        Duration backoff = BACKOFF.after(++failedPasses);
         retryAtNanos = ticker.nanos() + backoff.toNanos();
         LOG.warn("failed to delete some unused data; retrying in {} s: {}", backoff.toSeconds(), reason);
-        Duration longer = backoff.plus(backoff);
-        backoff = longer.compareTo(MAX_BACKOFF) < 0 ? longer : MAX_BACKOFF;
     }
 
     /** Returns the next batch of deletions up to the given log position. */

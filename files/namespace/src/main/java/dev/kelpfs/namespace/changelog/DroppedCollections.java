@@ -1,7 +1,7 @@
 package dev.kelpfs.namespace.changelog;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.kelpfs.core.Caches;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -23,10 +23,7 @@ public final class DroppedCollections {
     /** Pending deletions by collection name, completed when the data is gone. */
     private final ConcurrentMap<String, CompletableFuture<Void>> pending = new ConcurrentHashMap<>();
     /** When each collection was last dropped, in nanoseconds since the epoch. */
-    private final Cache<String, Long> dropTimes = Caffeine.newBuilder()
-            .maximumSize(MAX_DROP_TIMES)
-            .executor(Runnable::run)
-            .build();
+    private final Cache<String, Long> dropTimes = Caches.bounded(MAX_DROP_TIMES);
 
     private volatile boolean isFollowed;
 

@@ -3,7 +3,7 @@ package dev.kelpfs.namespace.store;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.entry.EntryPath;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -36,10 +36,7 @@ final class DirectoryIds {
 
     private final RocksDB db;
     private final ColumnFamilyHandle family;
-    private final Cache<Row, Long> cache = Caffeine.newBuilder()
-            .maximumSize(MAX_CACHED)
-            .executor(Runnable::run)
-            .build();
+    private final Cache<Row, Long> cache = Caches.bounded(MAX_CACHED);
     private long nextId;
 
     DirectoryIds(RocksDB db, ColumnFamilyHandle family) throws RocksDBException {

@@ -1,6 +1,8 @@
 package dev.kelpfs.identity.files;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.policy.Policy;
@@ -12,8 +14,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +40,12 @@ final class BucketDenials {
     private final FileTree files;
     private final InstantSource clock;
     /** Replaced instead of cleared when a bucket changes, so that a read in flight cannot restore a stale entry. */
-    private volatile Map<EntryPath, CacheEntry> cache = new ConcurrentHashMap<>();
+    private volatile Cache<EntryPath, CacheEntry> cache = Caches.bounded(MAX_CACHE_SIZE);
 
     BucketDenials(FileTree files, InstantSource clock) {
         this.files = files;
         this.clock = clock;
-        files.addBucketCache(() -> cache = new ConcurrentHashMap<>());
+        files.addBucketCache(() -> cache = Caches.bounded(MAX_CACHE_SIZE));
     }
 
     /**
@@ -68,10 +68,9 @@ final class BucketDenials {
 
     private CacheEntry cached(EntryPath bucket) {
         Instant now = clock.instant();
-        Map<EntryPath, CacheEntry> cached = cache;
-        CacheEntry found = cached.get(bucket);
+        Cache<EntryPath, CacheEntry> cached = cache;
+        CacheEntry found = cached.getIfPresent(bucket);
         if (found != null && now.isBefore(found.expiresAt)) return found;
-        if (cached.size() >= MAX_CACHE_SIZE) cached.clear();
         CacheEntry read = read(bucket, now.plus(CACHE_TTL));
         cached.put(bucket, read);
         return read;

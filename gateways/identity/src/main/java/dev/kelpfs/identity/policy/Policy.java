@@ -1,7 +1,6 @@
 package dev.kelpfs.identity.policy;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
+import dev.kelpfs.core.json.JsonTree;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /** A policy document. Immutable; evaluation has no side effects. */
 public final class Policy {
@@ -18,8 +18,7 @@ public final class Policy {
     private static final Set<String> MEMBERS = Set.of("Version", "Id", "Statement");
 
     /** Denies everything. Substituted for a document that cannot be parsed, since it may contain Deny statements. */
-    public static final Policy DENY_ALL =
-            ofIdentity("{\"Statement\": {\"Effect\": \"Deny\", \"Action\": \"*\", \"Resource\": \"*\"}}");
+    public static final Policy DENY_ALL = new Policy("", List.of(Statement.DENY_ALL));
 
     private final String name;
     private final List<Statement> statements;
@@ -141,15 +140,14 @@ public final class Policy {
      * @param unknown called for each unrecognized element
      */
     private static Policy read(String json, Kind kind, Consumer<String> unknown) {
-        Struct document = JsonValues.parse(json);
+        JsonNode document = JsonTree.object(json);
         boolean isKnown = JsonValues.hasOnly(document, MEMBERS, unknown);
-        String version = document.getFieldsOrDefault("Version", Value.getDefaultInstance())
-                .getStringValue();
+        String version = document.path("Version").stringValue("");
         if (!VERSIONS.contains(version))
             throw new IllegalArgumentException("Version must be 2012-10-17, got \"" + version + "\"");
-        Value statements = document.getFieldsMap().get("Statement");
+        JsonNode statements = document.get("Statement");
         if (statements == null) throw new IllegalArgumentException("Statement is missing");
-        List<Value> all = JsonValues.list(statements);
+        List<JsonNode> all = JsonValues.list(statements);
         if (all.isEmpty()) throw new IllegalArgumentException("Statement is empty");
         List<Statement> read = new ArrayList<>();
         for (int i = 0; i < all.size(); i++)

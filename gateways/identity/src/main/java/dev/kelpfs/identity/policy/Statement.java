@@ -1,14 +1,12 @@
 package dev.kelpfs.identity.policy;
 
-import com.google.protobuf.NullValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import tools.jackson.databind.JsonNode;
 
 /**
  * One policy statement. Immutable.
@@ -31,6 +29,8 @@ record Statement(
     }
 
     private static final PatternList EVERYTHING = new PatternList(List.of("*"), false);
+    static final Statement DENY_ALL = new Statement(1, "", false, EVERYTHING, EVERYTHING, EVERYTHING, List.of());
+
     private static final Set<String> MEMBERS = Set.of(
             "Sid",
             "Effect",
@@ -51,25 +51,23 @@ record Statement(
      * @param unknown called for each unknown element
      * @throws IllegalArgumentException if an element is missing or invalid
      */
-    static Optional<Statement> of(Value value, int number, Policy.Kind kind, Consumer<String> unknown) {
-        if (!value.hasStructValue()) throw new IllegalArgumentException("a statement must be a JSON object");
-        Struct fields = value.getStructValue();
+    static Optional<Statement> of(JsonNode fields, int number, Policy.Kind kind, Consumer<String> unknown) {
+        if (!fields.isObject()) throw new IllegalArgumentException("a statement must be a JSON object");
+
         // Track unknown elements: silently ignoring a misspelled Condition would make the statement apply to everyone.
         boolean isKnown = JsonValues.hasOnly(fields, MEMBERS, unknown);
-        String effect =
-                fields.getFieldsOrDefault("Effect", Value.getDefaultInstance()).getStringValue();
+        String effect = fields.path("Effect").stringValue("");
         if (!effect.equals("Allow") && !effect.equals("Deny")) {
             throw new IllegalArgumentException("Effect must be Allow or Deny, got \"" + effect + "\"");
         }
-        if (kind == Policy.Kind.IDENTITY && (has(fields, "Principal") || has(fields, "NotPrincipal"))) {
+        if (kind == Policy.Kind.IDENTITY && (fields.hasNonNull("Principal") || fields.hasNonNull("NotPrincipal"))) {
             throw new IllegalArgumentException(
                     "an identity policy must not have a Principal; it applies to the identities it is attached to");
         }
-        if (kind == Policy.Kind.TRUST && (has(fields, "Resource") || has(fields, "NotResource"))) {
+        if (kind == Policy.Kind.TRUST && (fields.hasNonNull("Resource") || fields.hasNonNull("NotResource"))) {
             throw new IllegalArgumentException("a trust policy must not have a Resource; it applies to its own role");
         }
-        String sid =
-                fields.getFieldsOrDefault("Sid", Value.getDefaultInstance()).getStringValue();
+        String sid = fields.path("Sid").stringValue("");
         Statement statement = new Statement(
                 number,
                 sid,
@@ -77,8 +75,7 @@ record Statement(
                 kind == Policy.Kind.IDENTITY ? EVERYTHING : names(fields, "Principal"),
                 names(fields, "Action").inLowerCase(),
                 kind == Policy.Kind.TRUST ? EVERYTHING : names(fields, "Resource"),
-                conditions(fields.getFieldsOrDefault("Condition", Value.getDefaultInstance())
-                        .getStructValue()));
+                conditions(fields.path("Condition")));
         return isKnown || !statement.allows() ? Optional.of(statement) : Optional.empty();
     }
 
@@ -87,38 +84,31 @@ record Statement(
         return "statement " + number + (sid.isEmpty() ? "" : " (" + sid + ")");
     }
 
-    private static boolean has(Struct fields, String name) {
-        return !fields.getFieldsOrDefault(
-                        name,
-                        Value.newBuilder().setNullValue(NullValue.NULL_VALUE).build())
-                .hasNullValue();
-    }
-
-    private static PatternList names(Struct fields, String name) {
-        Value plain = fields.getFieldsMap().get(name);
-        Value excluded = fields.getFieldsMap().get("Not" + name);
+    private static PatternList names(JsonNode fields, String name) {
+        JsonNode plain = fields.get(name);
+        JsonNode excluded = fields.get("Not" + name);
         if ((plain == null) == (excluded == null))
             throw new IllegalArgumentException("a statement must have exactly one of " + name + " and Not" + name);
-        Value given = plain == null ? excluded : plain;
+        JsonNode given = plain == null ? excluded : plain;
         List<String> patterns = new ArrayList<>();
         // Principals may be grouped by kind: {"AWS": [...], "CanonicalUser": [...]}.
-        if (given.hasStructValue())
-            given.getStructValue().getFieldsMap().values().forEach(kind -> patterns.addAll(JsonValues.texts(kind)));
+        if (given.isObject()) given.values().forEach(kind -> patterns.addAll(JsonValues.texts(kind)));
         else patterns.addAll(JsonValues.texts(given));
         if (patterns.isEmpty()) throw new IllegalArgumentException(name + " must not be empty");
         return new PatternList(patterns, plain == null);
     }
 
-    private static List<Condition> conditions(Struct operators) {
+    private static List<Condition> conditions(JsonNode operators) {
+        // Treating a malformed Condition as absent would make the statement apply unconditionally.
+        if (!operators.isObject() && !operators.isMissingNode() && !operators.isNull())
+            throw new IllegalArgumentException("Condition must be a JSON object, got " + operators);
         List<Condition> conditions = new ArrayList<>();
-        for (Map.Entry<String, Value> operator : operators.getFieldsMap().entrySet()) {
-            if (!operator.getValue().hasStructValue()) {
+        for (Map.Entry<String, JsonNode> operator : operators.properties()) {
+            if (!operator.getValue().isObject()) {
                 throw new IllegalArgumentException("condition " + operator.getKey() + " has no keys");
             }
             operator.getValue()
-                    .getStructValue()
-                    .getFieldsMap()
-                    .forEach((key, values) ->
+                    .forEachEntry((key, values) ->
                             conditions.add(Condition.of(operator.getKey(), key, JsonValues.texts(values))));
         }
         return conditions;

@@ -1,8 +1,7 @@
 package dev.kelpfs.identity.provider;
 
+import dev.kelpfs.core.tls.HttpCalls;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -20,23 +19,19 @@ final class WebRequests {
     record Response(int status, String body) {}
 
     static Response send(HttpRequest.Builder builder) throws IOException {
-        HttpRequest request =
-                builder.timeout(TIMEOUT).header("Accept", "application/json").build();
-        try (HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build()) {
-            HttpResponse<InputStream> response = client.send(request, BodyHandlers.ofInputStream());
-            try (InputStream body = response.body()) {
-                byte[] bytes = body.readNBytes(MAX_RESPONSE_BYTES + 1);
-                if (bytes.length > MAX_RESPONSE_BYTES)
-                    throw new IOException(
-                            "response from " + request.uri() + " exceeds " + MAX_RESPONSE_BYTES + " bytes");
-                return new Response(response.statusCode(), new String(bytes, StandardCharsets.UTF_8));
-            }
+        HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
+        try {
+            HttpResponse<String> response = HttpCalls.send(
+                    client,
+                    builder.header("Accept", "application/json"),
+                    BodyHandlers.limiting(BodyHandlers.ofString(StandardCharsets.UTF_8), MAX_RESPONSE_BYTES),
+                    TIMEOUT);
+            return new Response(response.statusCode(), response.body());
         } catch (IOException e) {
             // The JDK's exception has no message when the connection is refused.
-            throw e.getMessage() == null ? new IOException(request.uri() + " is unreachable", e) : e;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while requesting " + request.uri());
+            throw e.getMessage() == null ? new IOException(builder.build().uri() + " is unreachable", e) : e;
+        } finally {
+            client.shutdownNow();
         }
     }
 }

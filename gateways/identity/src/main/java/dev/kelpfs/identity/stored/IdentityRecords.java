@@ -2,9 +2,8 @@ package dev.kelpfs.identity.stored;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
@@ -26,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads users, groups, roles, service accounts and policies from the filer, where each is one JSON file.
@@ -110,45 +110,29 @@ record IdentityRecords(FileTree files) {
      * a slash, so they cannot collide with other policy names.
      */
     private static void addInline(S3ApiConfiguration.Builder all, String json) throws IOException {
-        Struct.Builder file = Struct.newBuilder();
+        JsonNode file;
         try {
-            JsonFormat.parser().merge(json, file);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IOException(INLINE + " is not valid JSON: " + e.getMessage(), e);
+            file = JsonTree.object(json);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(INLINE + ": " + e.getMessage(), e);
         }
-        fields(file.getFieldsMap(), "policies").forEach((name, document) -> {
+        file.path("policies").forEachEntry((name, document) -> {
             boolean isKnown = all.getPoliciesList().stream()
                     .anyMatch(policy -> policy.getName().equals(name));
-            if (!isKnown) add(all, name, json(document));
+            if (!isKnown) add(all, name, document.toString());
         });
         for (Identity.Builder user : all.getIdentitiesBuilderList()) {
-            fields(fields(file.getFieldsMap(), "inlinePolicies"), user.getName())
-                    .forEach((name, document) -> {
-                        add(all, "user/" + user.getName() + "/" + name, json(document));
-                        user.addPolicyNames("user/" + user.getName() + "/" + name);
-                    });
+            file.path("inlinePolicies").path(user.getName()).forEachEntry((name, document) -> {
+                add(all, "user/" + user.getName() + "/" + name, document.toString());
+                user.addPolicyNames("user/" + user.getName() + "/" + name);
+            });
         }
         for (Group.Builder group : all.getGroupsBuilderList()) {
-            fields(fields(file.getFieldsMap(), "groupInlinePolicies"), group.getName())
-                    .forEach((name, document) -> {
-                        add(all, "group/" + group.getName() + "/" + name, json(document));
-                        group.addPolicyNames("group/" + group.getName() + "/" + name);
-                    });
+            file.path("groupInlinePolicies").path(group.getName()).forEachEntry((name, document) -> {
+                add(all, "group/" + group.getName() + "/" + name, document.toString());
+                group.addPolicyNames("group/" + group.getName() + "/" + name);
+            });
         }
-    }
-
-    private static String json(Value document) {
-        try {
-            return JsonFormat.printer().print(document);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("cannot serialize parsed JSON", e);
-        }
-    }
-
-    private static Map<String, Value> fields(Map<String, Value> object, String name) {
-        return object.getOrDefault(name, Value.getDefaultInstance())
-                .getStructValue()
-                .getFieldsMap();
     }
 
     private List<Entry> files(EntryPath directory) throws IOException {

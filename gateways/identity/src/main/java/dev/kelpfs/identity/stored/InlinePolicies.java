@@ -2,10 +2,7 @@ package dev.kelpfs.identity.stored;
 
 import static java.util.Objects.requireNonNull;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.protocol.IamError;
 import java.io.IOException;
@@ -14,7 +11,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The inline policies of users and groups. As in SeaweedFS, all of them are stored in one file,
@@ -48,11 +46,12 @@ public enum InlinePolicies {
     /** Returns the policy documents of several users or groups, reading the file only once. */
     public Map<String, Map<String, String>> of(IamFiles.Transaction transaction, Collection<String> holders)
             throws IOException {
-        Map<String, Value> all = fields(read(transaction), member);
+        JsonNode all = read(transaction).path(member);
         Map<String, Map<String, String>> found = new HashMap<>();
         for (String holder : holders) {
             Map<String, String> documents = new LinkedHashMap<>();
-            fields(all, transaction.stored(holder)).forEach((name, document) -> documents.put(name, json(document)));
+            all.path(transaction.stored(holder))
+                    .forEachEntry((name, document) -> documents.put(name, document.toString()));
             found.put(holder, documents);
         }
         return found;
@@ -60,34 +59,26 @@ public enum InlinePolicies {
 
     /** Replaces all policies of a user or group. */
     public void put(IamFiles.Transaction transaction, String holder, Map<String, String> documents) throws IOException {
-        Struct file = read(transaction);
-        Struct.Builder holders =
-                file.getFieldsOrDefault(member, Value.getDefaultInstance()).getStructValue().toBuilder();
-        Struct.Builder own = Struct.newBuilder();
-        documents.forEach((name, document) -> own.putFields(
-                name, Value.newBuilder().setStructValue(parse(document)).build()));
-        if (documents.isEmpty()) holders.removeFields(transaction.stored(holder));
-        else
-            holders.putFields(
-                    transaction.stored(holder),
-                    Value.newBuilder().setStructValue(own).build());
+        ObjectNode file = read(transaction);
+        ObjectNode holders = file.path(member) instanceof ObjectNode stored ? stored : file.putObject(member);
+        if (documents.isEmpty()) {
+            holders.remove(transaction.stored(holder));
+        } else {
+            ObjectNode own = holders.putObject(transaction.stored(holder));
+            documents.forEach((name, document) -> own.set(name, parse(document)));
+        }
         String account = AccountName.of(transaction.stored(holder)).account();
         int accountBytes = account.isEmpty()
                 ? 0
-                : holders.getFieldsMap().entrySet().stream()
+                : holders.properties().stream()
                         .filter(each -> AccountName.of(each.getKey()).account().equals(account))
-                        .mapToInt(each -> json(each.getValue()).length())
+                        .mapToInt(each -> each.getValue().toString().length())
                         .sum();
         if (accountBytes > MAX_BYTES_PER_ACCOUNT) {
             throw IamError.LIMIT_EXCEEDED.failure("the account's inline policies exceed " + MAX_BYTES_PER_ACCOUNT
                     + " bytes in total; create and attach managed policies instead");
         }
-        String text = json(Value.newBuilder()
-                .setStructValue(file.toBuilder()
-                        .putFields(
-                                member,
-                                Value.newBuilder().setStructValue(holders).build()))
-                .build());
+        String text = file.toString();
         if (text.length() > MAX_BYTES) {
             throw IamError.LIMIT_EXCEEDED.failure("the inline policies of all users and groups exceed " + MAX_BYTES
                     + " bytes in total; create and attach managed policies instead");
@@ -95,37 +86,15 @@ public enum InlinePolicies {
         transaction.put(IdentityRecords.INLINE, text);
     }
 
-    private static Struct read(IamFiles.Transaction transaction) throws IOException {
-        Optional<String> text = transaction.text(IdentityRecords.INLINE);
-        return text.isEmpty() ? Struct.getDefaultInstance() : parse(text.get());
+    private static ObjectNode read(IamFiles.Transaction transaction) throws IOException {
+        return parse(transaction.text(IdentityRecords.INLINE).orElse("{}"));
     }
 
-    private static Struct parse(String json) {
-        Struct.Builder parsed = Struct.newBuilder();
+    private static ObjectNode parse(String json) {
         try {
-            JsonFormat.parser().merge(json, parsed);
-            return parsed.build();
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException(
-                    IdentityRecords.INLINE + " or a policy is not valid JSON: " + e.getMessage(), e);
+            return JsonTree.object(json);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalStateException(IdentityRecords.INLINE + " or a policy: " + e.getMessage(), e);
         }
-    }
-
-    private static String json(Value value) {
-        try {
-            return JsonFormat.printer().omittingInsignificantWhitespace().print(value);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("cannot serialize parsed JSON", e);
-        }
-    }
-
-    private static Map<String, Value> fields(Struct object, String name) {
-        return fields(object.getFieldsMap(), name);
-    }
-
-    private static Map<String, Value> fields(Map<String, Value> object, String name) {
-        return object.getOrDefault(name, Value.getDefaultInstance())
-                .getStructValue()
-                .getFieldsMap();
     }
 }

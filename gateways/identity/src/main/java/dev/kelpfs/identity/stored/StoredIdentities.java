@@ -1,6 +1,8 @@
 package dev.kelpfs.identity.stored;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.MemoryReads;
 import dev.kelpfs.identity.AccessKey;
@@ -23,9 +25,7 @@ import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -58,10 +58,10 @@ public final class StoredIdentities implements Supplier<Identities> {
      * Negative cache: access keys not found in the filer, with the time of the lookup. Keeps a client with a stale key
      * from triggering a lookup on every request.
      */
-    private final Map<String, Instant> unknownKeys = new ConcurrentHashMap<>();
+    private final Cache<String, Instant> unknownKeys = Caches.bounded(MAX_UNKNOWN_KEYS);
 
-    private volatile State state =
-            new State(Identities.NONE, Optional.empty(), Long.MAX_VALUE, List.of(), new ConcurrentHashMap<>(), 0);
+    private volatile State state = new State(
+            Identities.NONE, Optional.empty(), Long.MAX_VALUE, List.of(), Caches.bounded(MAX_CACHED_SESSIONS), 0);
 
     /**
      * A snapshot of the loaded identities.
@@ -77,7 +77,7 @@ public final class StoredIdentities implements Supplier<Identities> {
             Optional<AccessKey> first,
             long expiry,
             List<IamSessionKey> signingKeys,
-            Map<String, VerifiedSession> sessions,
+            Cache<String, VerifiedSession> sessions,
             long loads) {}
 
     /**
@@ -173,13 +173,12 @@ public final class StoredIdentities implements Supplier<Identities> {
                             IamError.INVALID_CLIENT_TOKEN_ID.failure("access key " + accessKeyId + " does not exist"));
         }
         State now = state;
-        VerifiedSession verified = now.sessions.get(token);
+        VerifiedSession verified = now.sessions.getIfPresent(token);
         if (verified == null) {
             verified = findOrReload(token, () -> verified(token))
                     .orElseThrow(() -> IamError.INVALID_TOKEN.failure(
                             "invalid session token: it was modified, or its role, its user or the key that"
                                     + " requested it no longer exists"));
-            if (now.sessions.size() >= MAX_CACHED_SESSIONS) now.sessions.clear();
             now.sessions.put(token, verified);
         }
         if (clock.instant().getEpochSecond() >= verified.expires) {
@@ -208,13 +207,12 @@ public final class StoredIdentities implements Supplier<Identities> {
         Optional<T> found = search.get();
         if (found.isPresent()) return found;
         Instant now = clock.instant();
-        Instant before = unknownKeys.get(name);
+        Instant before = unknownKeys.getIfPresent(name);
         if (before != null && now.isBefore(before.plusSeconds(NEGATIVE_CACHE_SECONDS))) return found;
         reloadAfter(loads);
         found = search.get();
-        if (unknownKeys.size() >= MAX_UNKNOWN_KEYS) unknownKeys.clear();
         if (found.isEmpty()) unknownKeys.put(name, now);
-        else unknownKeys.remove(name);
+        else unknownKeys.invalidate(name);
         return found;
     }
 
@@ -324,6 +322,11 @@ public final class StoredIdentities implements Supplier<Identities> {
                         .map(key -> new AccessKey(key.getAccessKey(), key.getSecretKey()))
                 : Optional.empty();
         state = new State(
-                all, first, expiry, records.sessionKeys().getKeysList(), new ConcurrentHashMap<>(), state.loads + 1);
+                all,
+                first,
+                expiry,
+                records.sessionKeys().getKeysList(),
+                Caches.bounded(MAX_CACHED_SESSIONS),
+                state.loads + 1);
     }
 }

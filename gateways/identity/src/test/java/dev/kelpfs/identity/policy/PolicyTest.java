@@ -36,6 +36,15 @@ class PolicyTest {
     }
 
     @Test
+    void rejectsAConditionThatIsNotAnObject() {
+        for (String condition : List.of("[{\"Bool\": {\"aws:SecureTransport\": true}}]", "\"never\"", "false")) {
+            String policy = policy(statement("Allow", "s3:*", "b/*", ", \"Condition\": " + condition));
+            assertThatThrownBy(() -> Policy.parse(policy)).hasMessageContaining("Condition must be a JSON object");
+            assertThat(Policy.stored(policy, _ -> {})).isSameAs(Policy.DENY_ALL);
+        }
+    }
+
+    @Test
     void denyOverridesAllow() {
         String policy =
                 policy(statement("Allow", "s3:*", "b/*", ""), statement("Deny", "s3:GetObject", "b/shut/*", ""));

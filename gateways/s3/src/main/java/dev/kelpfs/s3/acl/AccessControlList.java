@@ -1,15 +1,13 @@
 package dev.kelpfs.s3.acl;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.core.json.JsonObject;
+import dev.kelpfs.core.json.JsonText;
+import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.identity.Identity.Account;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The ACL of a bucket or object. Immutable.
@@ -32,28 +30,22 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
     /** Parses the attribute, ignoring unknown grants. An empty attribute yields an owner-only ACL. */
     public static AccessControlList parse(String owner, ByteString attribute) {
         if (attribute.isEmpty()) return ofOwner(owner);
-        ListValue.Builder list = ListValue.newBuilder();
+        JsonNode list;
         try {
-            JsonFormat.parser().merge(attribute.toStringUtf8(), list);
-        } catch (InvalidProtocolBufferException e) {
+            list = JsonTree.array(attribute.toStringUtf8());
+        } catch (IllegalArgumentException e) {
             return new AccessControlList(owner, List.of());
         }
         List<AclGrant> grants = new ArrayList<>();
-        for (Value each : list.getValuesList()) {
-            Struct grantee = field(each.getStructValue(), "Grantee").getStructValue();
-            String uri = field(grantee, "URI").getStringValue();
-            String name = uri.isEmpty() ? field(grantee, "ID").getStringValue() : uri;
-            Arrays.stream(AclPermission.values())
-                    .filter(permission -> permission
-                            .name()
-                            .equals(field(each.getStructValue(), "Permission").getStringValue()))
-                    .forEach(permission -> grants.add(new AclGrant(name, permission)));
+        for (JsonNode each : list) {
+            String uri = each.path("Grantee").path("URI").stringValue("");
+            String name = uri.isEmpty() ? each.path("Grantee").path("ID").stringValue("") : uri;
+            for (AclPermission permission : AclPermission.values()) {
+                if (permission.name().equals(each.path("Permission").stringValue("")))
+                    grants.add(new AclGrant(name, permission));
+            }
         }
         return new AccessControlList(owner, grants);
-    }
-
-    private static Value field(Struct fields, String name) {
-        return fields.getFieldsOrDefault(name, Value.getDefaultInstance());
     }
 
     /** Returns whether any grant is for all users or all authenticated users. */
@@ -70,29 +62,17 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
 
     /** Returns the ACL as an attribute value. */
     public ByteString toAttribute() {
-        ListValue.Builder list = ListValue.newBuilder();
+        List<String> list = new ArrayList<>();
         for (AclGrant grant : grants) {
-            Struct grantee = Struct.newBuilder()
-                    .putFields("Type", text(grant.isGroup() ? "Group" : "CanonicalUser"))
-                    .putFields(grant.isGroup() ? "URI" : "ID", text(grant.grantee()))
-                    .build();
-            list.addValues(Value.newBuilder()
-                    .setStructValue(Struct.newBuilder()
-                            .putFields(
-                                    "Grantee",
-                                    Value.newBuilder().setStructValue(grantee).build())
-                            .putFields("Permission", text(grant.permission().name()))));
+            JsonObject grantee = new JsonObject()
+                    .put("Type", grant.isGroup() ? "Group" : "CanonicalUser")
+                    .put(grant.isGroup() ? "URI" : "ID", grant.grantee());
+            list.add(new JsonObject()
+                    .raw("Grantee", grantee.toString())
+                    .put("Permission", grant.permission().name())
+                    .toString());
         }
-        try {
-            return ByteString.copyFromUtf8(
-                    JsonFormat.printer().omittingInsignificantWhitespace().print(list));
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("cannot serialize strings as JSON", e);
-        }
-    }
-
-    private static Value text(String text) {
-        return Value.newBuilder().setStringValue(text).build();
+        return ByteString.copyFromUtf8(JsonText.array(list));
     }
 
     /**

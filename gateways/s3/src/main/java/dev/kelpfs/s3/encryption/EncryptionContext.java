@@ -2,15 +2,13 @@ package dev.kelpfs.s3.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.core.json.JsonObject;
+import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.s3.protocol.S3Error;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Base64;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Non-secret key-value pairs that a client binds to an object's key; the key cannot be unwrapped with a different
@@ -37,17 +35,17 @@ record EncryptionContext(String header) {
     }
 
     private TreeMap<String, String> pairs() {
-        Struct.Builder document = Struct.newBuilder();
+        if (header.isEmpty()) return new TreeMap<>();
+        JsonNode document;
         try {
-            if (!header.isEmpty())
-                JsonFormat.parser().merge(new String(Base64.getDecoder().decode(header), UTF_8), document);
-        } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
+            document = JsonTree.object(new String(Base64.getDecoder().decode(header), UTF_8));
+        } catch (IllegalArgumentException e) {
             throw invalid();
         }
         TreeMap<String, String> pairs = new TreeMap<>();
-        document.getFieldsMap().forEach((name, value) -> {
-            if (value.getKindCase() != Value.KindCase.STRING_VALUE || name.equals(BUCKET)) throw invalid();
-            pairs.put(name, value.getStringValue());
+        document.forEachEntry((name, value) -> {
+            if (!value.isString() || name.equals(BUCKET)) throw invalid();
+            pairs.put(name, value.stringValue(""));
         });
         return pairs;
     }

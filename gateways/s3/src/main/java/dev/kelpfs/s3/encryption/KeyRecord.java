@@ -1,18 +1,15 @@
 package dev.kelpfs.s3.encryption;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.core.json.JsonObject;
+import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.s3.kms.WrappedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Key metadata, stored as JSON in an object attribute and with each chunk. Immutable.
@@ -75,23 +72,12 @@ record KeyRecord(Map<String, String> fields, long offset) {
      * @throws IllegalArgumentException if the JSON is not a key record
      */
     static KeyRecord parse(ByteString json) {
-        Struct all = struct(json);
-        Map<String, String> fields = all.getFieldsMap().entrySet().stream()
-                .filter(field -> field.getValue().hasStringValue())
-                .collect(Collectors.toMap(
-                        Map.Entry::getKey, field -> field.getValue().getStringValue()));
-        return new KeyRecord(fields, (long)
-                all.getFieldsOrDefault(OFFSET, Value.getDefaultInstance()).getNumberValue());
-    }
-
-    private static Struct struct(ByteString json) {
-        Struct.Builder all = Struct.newBuilder();
-        try {
-            JsonFormat.parser().merge(json.toStringUtf8(), all);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("invalid key record: " + e.getMessage(), e);
-        }
-        return all.build();
+        JsonNode all = JsonTree.object(json.toStringUtf8());
+        Map<String, String> fields = new TreeMap<>();
+        all.forEachEntry((name, value) -> {
+            if (value.isString()) fields.put(name, value.stringValue());
+        });
+        return new KeyRecord(fields, all.path(OFFSET).longValue(0));
     }
 
     /** Returns a copy with the content's IV and, for server-managed keys, the key commitment. */
@@ -148,13 +134,12 @@ record KeyRecord(Map<String, String> fields, long offset) {
      * @throws IllegalArgumentException if it is corrupt
      */
     WrappedKey wrapped() {
-        Struct envelope = struct(ByteString.copyFrom(bytes(WRAPPED)));
+        JsonNode envelope = JsonTree.object(new String(bytes(WRAPPED), StandardCharsets.UTF_8));
         return new WrappedKey(text(envelope, "key_id"), text(envelope, "ciphertext"));
     }
 
-    private static String text(Struct envelope, String field) {
-        String text =
-                envelope.getFieldsOrDefault(field, Value.getDefaultInstance()).getStringValue();
+    private static String text(JsonNode envelope, String field) {
+        String text = envelope.path(field).stringValue("");
         if (text.isEmpty()) throw new IllegalArgumentException("the data key has no " + field);
         return text;
     }

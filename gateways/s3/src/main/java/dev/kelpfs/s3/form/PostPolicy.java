@@ -1,9 +1,6 @@
 package dev.kelpfs.s3.form;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.S3Exception;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +10,9 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The signed policy of an upload form, with its expiration and the allowed fields. Immutable.
@@ -48,20 +45,20 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
      * @param base64 the value of the {@code policy} field
      */
     static PostPolicy parse(String base64) {
-        Struct.Builder document = Struct.newBuilder();
+        JsonNode document;
         try {
             byte[] json = Base64.getMimeDecoder().decode(base64);
-            JsonFormat.parser().merge(new String(json, StandardCharsets.UTF_8), document);
-        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+            document = JsonTree.object(new String(json, StandardCharsets.UTF_8));
+        } catch (IllegalArgumentException e) {
             throw invalid("Invalid JSON.");
         }
-        Value expiration = document.getFieldsOrDefault("expiration", Value.getDefaultInstance());
-        Value conditions = document.getFieldsOrDefault("conditions", Value.getDefaultInstance());
-        if (!conditions.hasListValue()) throw invalid("Policy missing conditions.");
+        JsonNode expiration = document.path("expiration");
+        JsonNode conditions = document.path("conditions");
+        if (!conditions.isArray()) throw invalid("Policy missing conditions.");
         List<Rule> rules = new ArrayList<>();
         long[] range = {0, Long.MAX_VALUE};
-        for (Value condition : conditions.getListValue().getValuesList()) add(condition, rules, range);
-        return new PostPolicy(time(expiration.getStringValue()), List.copyOf(rules), range[0], range[1]);
+        for (JsonNode condition : conditions.values()) add(condition, rules, range);
+        return new PostPolicy(time(expiration.stringValue("")), List.copyOf(rules), range[0], range[1]);
     }
 
     private static Instant time(String text) {
@@ -73,15 +70,16 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
         }
     }
 
-    private static void add(Value condition, List<Rule> rules, long[] range) {
-        if (condition.hasStructValue()) {
-            Map<String, Value> fields = condition.getStructValue().getFieldsMap();
-            if (fields.size() != 1)
+    private static void add(JsonNode condition, List<Rule> rules, long[] range) {
+        if (condition.isObject()) {
+
+            if (condition.size() != 1)
                 throw invalid("Invalid Simple-Condition: Simple-Conditions must have exactly one property specified.");
-            fields.forEach((name, value) -> rules.add(new Rule(name.toLowerCase(Locale.ROOT), text(value), false)));
+            condition.forEachEntry(
+                    (name, value) -> rules.add(new Rule(name.toLowerCase(Locale.ROOT), text(value), false)));
             return;
         }
-        List<Value> parts = condition.getListValue().getValuesList();
+        List<JsonNode> parts = List.copyOf(condition.values());
         if (parts.size() != 3) throw invalid("Invalid Condition: a condition must have an operator and two arguments.");
         String operator = text(parts.get(0)).toLowerCase(Locale.ROOT);
         switch (operator) {
@@ -102,17 +100,15 @@ record PostPolicy(Instant expiration, List<Rule> rules, long minBytes, long maxB
         }
     }
 
-    private static String text(Value value) {
-        if (value.getKindCase() != Value.KindCase.STRING_VALUE) throw invalid("Invalid Condition: expected a string.");
-        return value.getStringValue();
+    private static String text(JsonNode value) {
+        if (!value.isString()) throw invalid("Invalid Condition: expected a string.");
+        return value.stringValue("");
     }
 
-    private static long number(Value value) {
-        double number = value.hasStringValue() && value.getStringValue().matches("[0-9]{1,15}")
-                ? Double.parseDouble(value.getStringValue())
-                : value.getNumberValue();
-        boolean isNumber = value.hasNumberValue() || value.hasStringValue();
-        if (!isNumber || number < 0 || number != Math.rint(number)) throw invalid("Invalid content-length-range.");
+    private static long number(JsonNode value) {
+        if (value.stringValue("").matches("[0-9]{1,15}")) return Long.parseLong(value.stringValue());
+        double number = value.doubleValue(-1);
+        if (number < 0 || number != Math.rint(number)) throw invalid("Invalid content-length-range.");
         return (long) number;
     }
 

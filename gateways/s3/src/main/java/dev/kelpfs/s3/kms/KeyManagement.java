@@ -1,6 +1,7 @@
 package dev.kelpfs.s3.kms;
 
-import com.google.protobuf.Value;
+import com.github.benmanes.caffeine.cache.Cache;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.json.JsonObject;
@@ -11,7 +12,6 @@ import dev.kelpfs.s3.protocol.S3Exception;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,6 +27,8 @@ import org.slf4j.LoggerFactory;
 public final class KeyManagement implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeyManagement.class);
     private static final int KEY_BYTES = 32;
+    static final int MAX_CACHED_KEYS = 1000;
+    static final Duration KEY_TTL = Duration.ofMinutes(5);
     private static final int MAX_CONCURRENT_CALLS = 32;
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);
     /** Interval between checks that the KMS key behind a shared data key still exists. */
@@ -42,9 +44,9 @@ public final class KeyManagement implements AutoCloseable {
     private final KmsLogin login;
     private final Semaphore calls = new Semaphore(MAX_CONCURRENT_CALLS, true);
     /** Unwrapped keys, by ciphertext. */
-    private final KeyCache<byte[]> unwrapped;
+    private final Cache<String, byte[]> unwrapped;
 
-    private final KeyCache<SharedKey> bucketKeys;
+    private final Cache<String, SharedKey> bucketKeys;
     private final PeriodicTask renewal;
     private volatile boolean isUnavailable;
 
@@ -60,14 +62,19 @@ public final class KeyManagement implements AutoCloseable {
         this.ticker = ticker;
         this.connection = new KmsConnection(settings);
         this.login = new KmsLogin(connection, settings.credentials(), ticker);
-        this.unwrapped = new KeyCache<>(ticker);
-        this.bucketKeys = new KeyCache<>(ticker);
+        this.unwrapped = keyCache(ticker);
+        this.bucketKeys = keyCache(ticker);
         this.renewal = new PeriodicTask(
                 "renewing the KMS token",
                 Thread.ofVirtual().name("kelp-kms-renewal").factory(),
                 ticker,
                 RENEWAL_INTERVAL,
                 this::renew);
+    }
+
+    /** Returns a cache that avoids a KMS call for every request, and forgets each key after five minutes. */
+    static <T> Cache<String, T> keyCache(Ticker ticker) {
+        return Caches.expiring(MAX_CACHED_KEYS, KEY_TTL, ticker);
     }
 
     /** Starts the client. Succeeds even if the KMS is currently unreachable. */
@@ -109,10 +116,10 @@ public final class KeyManagement implements AutoCloseable {
 
     /** Like {@link #create}, but returns a key that all objects of a bucket share for a few minutes. */
     public DataKey ofBucket(String bucket, String name) {
-        Optional<SharedKey> known = bucketKeys.find(bucket + "/" + name);
-        if (known.isPresent()) {
-            confirm(bucket + "/" + name, known.get());
-            return known.get().key;
+        SharedKey known = bucketKeys.getIfPresent(bucket + "/" + name);
+        if (known != null) {
+            confirm(bucket + "/" + name, known);
+            return known.key;
         }
         DataKey key = create(name);
         bucketKeys.put(bucket + "/" + name, new SharedKey(key, new AtomicLong(ticker.nanos())));
@@ -132,16 +139,16 @@ public final class KeyManagement implements AutoCloseable {
         } catch (S3Exception e) {
             // A KMS outage does not mean that the key was deleted, so keep using it.
             if (e.status() == UNAVAILABLE) return;
-            bucketKeys.remove(name);
-            unwrapped.remove(wrapped.ciphertext());
+            bucketKeys.invalidate(name);
+            unwrapped.invalidate(wrapped.ciphertext());
             throw e;
         }
     }
 
     /** Unwraps a stored key. */
     public byte[] open(WrappedKey key) {
-        Optional<byte[]> known = unwrapped.find(key.ciphertext());
-        if (known.isPresent()) return known.get();
+        byte[] known = unwrapped.getIfPresent(key.ciphertext());
+        if (known != null) return known;
         byte[] bytes = key(call("decrypt", key.name(), new JsonObject().put("ciphertext", key.ciphertext())));
         unwrapped.put(key.ciphertext(), bytes);
         return bytes;
@@ -163,9 +170,7 @@ public final class KeyManagement implements AutoCloseable {
     }
 
     private static String text(Response response, String member) {
-        return response.part("data")
-                .getFieldsOrDefault(member, Value.getDefaultInstance())
-                .getStringValue();
+        return response.part("data").path(member).stringValue("");
     }
 
     private static byte[] key(Response response) {
@@ -245,8 +250,8 @@ public final class KeyManagement implements AutoCloseable {
     }
 
     private void renew() {
-        unwrapped.evictExpired();
-        bucketKeys.evictExpired();
+        unwrapped.cleanUp();
+        bucketKeys.cleanUp();
         settings.connections()
                 .files()
                 .refresh()

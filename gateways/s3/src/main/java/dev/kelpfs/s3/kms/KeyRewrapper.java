@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.kms;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.kelpfs.core.Ticker;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,18 +13,18 @@ public final class KeyRewrapper {
     /** The latest known version, by KMS key name. */
     private final Map<String, Long> latest = new HashMap<>();
     /** Cache of rewrapped keys, since many objects in a bucket can share one data key. */
-    private final KeyCache<WrappedKey> rewrapped;
+    private final Cache<String, WrappedKey> rewrapped;
 
     KeyRewrapper(UnaryOperator<WrappedKey> service, Ticker ticker) {
         this.service = service;
-        this.rewrapped = new KeyCache<>(ticker);
+        this.rewrapped = KeyManagement.keyCache(ticker);
     }
 
     /** Returns the key rewrapped with the latest KMS key version, or empty if it already uses that version. */
     public Optional<WrappedKey> rewrapped(WrappedKey key) {
         if (key.version() >= latest.getOrDefault(key.name(), Long.MAX_VALUE)) return Optional.empty();
-        Optional<WrappedKey> known = rewrapped.find(key.ciphertext());
-        if (known.isPresent()) return known;
+        WrappedKey known = rewrapped.getIfPresent(key.ciphertext());
+        if (known != null) return Optional.of(known);
         WrappedKey now = service.apply(key);
         latest.put(key.name(), now.version());
         if (now.version() == key.version()) return Optional.empty();

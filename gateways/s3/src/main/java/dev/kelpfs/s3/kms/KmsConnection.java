@@ -2,11 +2,9 @@ package dev.kelpfs.s3.kms;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.core.json.JsonObject;
+import dev.kelpfs.core.json.JsonTree;
+import dev.kelpfs.core.tls.HttpCalls;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -17,12 +15,9 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
-import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** HTTP client for OpenBao or Vault. Thread-safe; each call blocks no longer than its deadline. */
 final class KmsConnection implements AutoCloseable {
@@ -48,7 +43,7 @@ final class KmsConnection implements AutoCloseable {
      *
      * @param document the JSON body; empty if there is none
      */
-    record Response(int status, Struct document) {
+    record Response(int status, JsonNode document) {
         boolean isOk() {
             return status == 200 || status == 204;
         }
@@ -58,23 +53,19 @@ final class KmsConnection implements AutoCloseable {
             return status >= 500 || status == 429;
         }
 
-        /** Returns a nested object of the document, or an empty one if it is missing. */
-        Struct part(String name) {
-            return document.getFieldsOrDefault(name, Value.getDefaultInstance()).getStructValue();
+        /** Returns a nested object of the document, or a missing node. */
+        JsonNode part(String name) {
+            return document.path(name);
         }
 
         /** Returns the error text reported by the KMS. */
         String problem() {
-            String errors =
-                    document
-                            .getFieldsOrDefault("errors", Value.getDefaultInstance())
-                            .getListValue()
-                            .getValuesList()
-                            .stream()
-                            .map(Value::getStringValue)
-                            .map(String::strip)
-                            .filter(each -> !each.isEmpty())
-                            .collect(Collectors.joining("; "));
+            String errors = document.path("errors")
+                    .valueStream()
+                    .map(error -> error.stringValue(""))
+                    .map(String::strip)
+                    .filter(each -> !each.isEmpty())
+                    .collect(Collectors.joining("; "));
             return errors.isEmpty() ? "status " + status : errors;
         }
     }
@@ -113,36 +104,21 @@ final class KmsConnection implements AutoCloseable {
     }
 
     private Response sendOnce(HttpRequest.Builder request, Deadline deadline) throws IOException {
-        Duration remaining = deadline.remaining();
-        // The HTTP client's own timeout does not cover the body.
-        CompletableFuture<HttpResponse<byte[]>> response = client.sendAsync(
-                request.timeout(remaining).build(),
-                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
-        try {
-            HttpResponse<byte[]> done = response.get(remaining.toNanos(), TimeUnit.NANOSECONDS);
-            return new Response(done.statusCode(), document(done.body()));
-        } catch (TimeoutException e) {
-            throw new HttpTimeoutException("timed out");
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof IOException known) throw known;
-            throw new IOException("the call failed: " + e.getCause(), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
-        } finally {
-            response.cancel(true);
-        }
+        HttpResponse<byte[]> response = HttpCalls.send(
+                client,
+                request,
+                BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES),
+                deadline.remaining());
+        return new Response(response.statusCode(), document(response.body()));
     }
 
-    private static Struct document(byte[] body) {
-        Struct.Builder document = Struct.newBuilder();
+    private static JsonNode document(byte[] body) {
         try {
-            if (body.length > 0) JsonFormat.parser().merge(new String(body, UTF_8), document);
-        } catch (InvalidProtocolBufferException e) {
-            // A non-JSON body probably came from a proxy; rely on the status code alone.
-            return Struct.getDefaultInstance();
+            return JsonTree.object(new String(body, UTF_8));
+        } catch (IllegalArgumentException e) {
+            // The body is empty or came from a proxy; rely on the status code alone.
+            return MissingNode.getInstance();
         }
-        return document.build();
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.kelpfs.s3.kms;
 
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.s3.kms.KmsConnection.Response;
@@ -14,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 /** Obtains and renews the token that authenticates this gateway to the KMS. Thread-safe. */
 final class KmsLogin {
@@ -92,16 +92,13 @@ final class KmsLogin {
             LOG.error("the KMS rejected the login with role_id and secret_id: {}", response.problem());
             throw S3Error.INTERNAL_ERROR.failure();
         }
-        token = response.part("auth")
-                .getFieldsOrDefault("client_token", Value.getDefaultInstance())
-                .getStringValue();
+        token = response.part("auth").path("client_token").stringValue("");
         renewAfter(response.part("auth"));
     }
 
     /** Schedules renewal halfway through the lease, which leaves time to retry. */
-    private void renewAfter(Struct lease) {
-        long seconds = (long) lease.getFieldsOrDefault("lease_duration", Value.getDefaultInstance())
-                .getNumberValue();
+    private void renewAfter(JsonNode lease) {
+        long seconds = lease.path("lease_duration").longValue(0);
         renewalNanos = ticker.nanos() + TimeUnit.SECONDS.toNanos(seconds > 0 ? seconds : DEFAULT_LEASE_SECONDS) / 2;
     }
 
@@ -121,7 +118,7 @@ final class KmsLogin {
                 logIn(deadline);
             } else {
                 if (response.status() == FORBIDDEN) LOG.error("the KMS rejected the token: {}", response.problem());
-                renewAfter(Struct.getDefaultInstance());
+                renewAfter(MissingNode.getInstance());
             }
         });
     }

@@ -1,16 +1,14 @@
 package dev.kelpfs.s3.kms;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.TextFileReader;
+import dev.kelpfs.core.json.JsonTree;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads the {@code kms} section of an identities file. SeaweedFS stores its KMS settings there, whereas Kelp normally
@@ -28,26 +26,18 @@ public final class KmsSection {
      * @throws ConfigurationException see {@link KmsSettings#of}
      */
     public static Optional<KmsSettings> read(String identities, TextFileReader files) throws ConfigurationException {
-        Struct.Builder document = Struct.newBuilder();
+        JsonNode section;
         try {
-            JsonFormat.parser().merge(identities, document);
-        } catch (InvalidProtocolBufferException e) {
-            throw new ConfigurationException("invalid JSON: " + e.getMessage(), e);
+            section = JsonTree.object(identities).path(NAME);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigurationException(String.valueOf(e.getMessage()), e);
         }
-        Struct section =
-                document.getFieldsOrDefault(NAME, Value.getDefaultInstance()).getStructValue();
-        if (section.getFieldsOrDefault("buckets", Value.getDefaultInstance())
-                        .getStructValue()
-                        .getFieldsCount()
-                > 0) {
+        if (!section.path("buckets").isEmpty()) {
             throw new ConfigurationException(
                     "kms.buckets is not supported; all buckets use the keys of kms.default_provider");
         }
         Map<String, String> settings = new HashMap<>();
-        Set<String> providers = section.getFieldsOrDefault("providers", Value.getDefaultInstance())
-                .getStructValue()
-                .getFieldsMap()
-                .keySet();
+        Collection<String> providers = section.path("providers").propertyNames();
         if (providers.size() == 1)
             settings.put(
                     Configuration.variable("kms.default_provider"),
@@ -59,17 +49,12 @@ public final class KmsSection {
         return KmsSettings.of(Configuration.of(settings), files);
     }
 
-    private static void put(Map<String, String> settings, String name, Struct members) {
-        members.getFieldsMap().forEach((member, value) -> {
+    private static void put(Map<String, String> settings, String name, JsonNode members) {
+        members.forEachEntry((member, value) -> {
             String key = name + "." + member;
-            switch (value.getKindCase()) {
-                case STRUCT_VALUE -> put(settings, key, value.getStructValue());
-                case STRING_VALUE -> settings.put(Configuration.variable(key), value.getStringValue());
-                case NUMBER_VALUE ->
-                    settings.put(Configuration.variable(key), Long.toString((long) value.getNumberValue()));
-                case BOOL_VALUE -> settings.put(Configuration.variable(key), Boolean.toString(value.getBoolValue()));
-                default -> {}
-            }
+            if (value.isObject()) put(settings, key, value);
+            else if (value.isValueNode() && !value.isNull())
+                settings.put(Configuration.variable(key), value.asString());
         });
     }
 }

@@ -1,6 +1,8 @@
 package dev.kelpfs.s3.lifecycle;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.http.HttpDates;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.object.ObjectTree;
@@ -13,9 +15,7 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +31,7 @@ public final class ExpirationHeader {
 
     private final ObjectTree objects;
     /** Cache of parsed rules, keyed by document. */
-    private final Map<ByteString, List<LifecycleRule>> cache = new ConcurrentHashMap<>();
+    private final Cache<ByteString, List<LifecycleRule>> cache = Caches.bounded(MAX_CACHED_DOCUMENTS);
 
     public ExpirationHeader(ObjectTree objects) {
         this.objects = objects;
@@ -66,8 +66,7 @@ public final class ExpirationHeader {
     }
 
     private List<LifecycleRule> rules(ByteString document) {
-        if (cache.size() >= MAX_CACHED_DOCUMENTS) cache.clear();
-        return cache.computeIfAbsent(document, unknown -> {
+        return cache.get(document, unknown -> {
             try {
                 return LifecycleRules.ofStored(unknown.toByteArray());
             } catch (S3Exception e) {

@@ -1,9 +1,7 @@
 package dev.kelpfs.s3.monitoring;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.core.json.JsonTree;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The audit log destination.
@@ -22,19 +20,11 @@ public record AuditSettings(String file, String host, int port, String tagPrefix
      * @throws IllegalArgumentException if it specifies neither a host nor a file, or has an unsupported setting
      */
     public static AuditSettings parse(String json, String defaultPrefix) {
-        Struct.Builder fields = Struct.newBuilder();
-        try {
-            JsonFormat.parser().merge(json, fields);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("invalid JSON: " + e.getMessage(), e);
-        }
+        JsonNode fields = JsonTree.object(json);
         String network = text(fields, "fluent_network");
         if (!network.isEmpty() && !network.equals("tcp"))
             throw new IllegalArgumentException("fluent_network must be tcp, got " + network);
-        int port = (int) fields.getFieldsOrDefault(
-                        "fluent_port",
-                        Value.newBuilder().setNumberValue(FLUENT_PORT).build())
-                .getNumberValue();
+        int port = fields.has("fluent_port") ? fields.get("fluent_port").intValue(0) : FLUENT_PORT;
         String prefix = text(fields, "tag_prefix");
         AuditSettings settings = new AuditSettings(
                 text(fields, "file"), text(fields, "fluent_host"), port, prefix.isEmpty() ? defaultPrefix : prefix);
@@ -44,8 +34,8 @@ public record AuditSettings(String file, String host, int port, String tagPrefix
         return settings;
     }
 
-    private static String text(Struct.Builder fields, String name) {
-        return fields.getFieldsOrDefault(name, Value.getDefaultInstance()).getStringValue();
+    private static String text(JsonNode fields, String name) {
+        return fields.path(name).stringValue("");
     }
 
     String tag() {

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.notification;
 
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.s3.notification.EventTarget.GoneException;
 import dev.kelpfs.s3.notification.EventTarget.RejectedException;
@@ -24,9 +25,11 @@ final class EventDispatcher implements AutoCloseable {
     private static final int QUEUE_COUNT = 16;
     private static final int QUEUE_CAPACITY = 64;
     private static final int MAX_REJECTIONS = 3;
-    private static final long INITIAL_BACKOFF_NANOS = Duration.ofMillis(200).toNanos();
-    private static final int BACKOFF_MULTIPLIER = 5;
-    private static final long MAX_BACKOFF_NANOS = Duration.ofMinutes(5).toNanos();
+    private static final Backoff OUTAGE_BACKOFF = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(5), 5);
+    private static final Backoff REJECTION_BACKOFF = Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(1));
+    /** A target that is gone is not tried again until its definition changes or the gateway restarts. */
+    private static final Backoff NEVER = Backoff.doubling(Duration.ofDays(36_500), Duration.ofDays(36_500));
+
     /** Maximum sleep during backoff, so that a worker notices when another worker has reached the target. */
     private static final long MAX_SLEEP_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -47,6 +50,7 @@ final class EventDispatcher implements AutoCloseable {
     private long watermarkNanos;
     private long count;
     private String problem = "";
+    private int failures;
     private long backoffNanos;
     private long failedNanos;
 
@@ -152,16 +156,16 @@ final class EventDispatcher implements AutoCloseable {
             } catch (RejectedException e) {
                 succeeded();
                 if (rejections < MAX_REJECTIONS) {
-                    ticker.sleep(Duration.ofNanos(INITIAL_BACKOFF_NANOS << rejections));
+                    ticker.sleep(REJECTION_BACKOFF.after(rejections + 1));
                     return false;
                 }
                 LOG.error("target {} rejected the event for {}; dropping it: {}", name, message.key, e.getMessage());
                 return true;
             } catch (GoneException e) {
-                failed(start, e, Long.MAX_VALUE >> 1);
+                failed(start, e, NEVER);
             } catch (IOException | RuntimeException e) {
                 if (Thread.interrupted()) throw new InterruptedException();
-                failed(start, e, MAX_BACKOFF_NANOS);
+                failed(start, e, OUTAGE_BACKOFF);
             }
         }
     }
@@ -173,7 +177,8 @@ final class EventDispatcher implements AutoCloseable {
                 wait = problem.isEmpty() ? 0 : backoffNanos - (ticker.nanos() - failedNanos);
             }
             if (wait <= 0 && maySend.getAsBoolean()) return;
-            ticker.sleep(Duration.ofNanos(Math.clamp(wait, INITIAL_BACKOFF_NANOS, MAX_SLEEP_NANOS)));
+            ticker.sleep(
+                    Duration.ofNanos(Math.clamp(wait, OUTAGE_BACKOFF.initial().toNanos(), MAX_SLEEP_NANOS)));
         }
     }
 
@@ -181,7 +186,7 @@ final class EventDispatcher implements AutoCloseable {
         synchronized (state) {
             if (problem.isEmpty()) return;
             problem = "";
-            backoffNanos = 0;
+            failures = 0;
         }
         LOG.info("target {} is accepting events again", name);
     }
@@ -191,16 +196,14 @@ final class EventDispatcher implements AutoCloseable {
      *
      * @param start when the send started; concurrent failures increase the backoff only once
      */
-    private void failed(long start, Exception failure, long maxBackoff) {
+    private void failed(long start, Exception failure, Backoff backoff) {
         String reason = failure.getMessage() == null ? failure.toString() : failure.getMessage();
         synchronized (state) {
             boolean isFirst = problem.isEmpty();
             if (!isFirst && start - failedNanos < 0) return;
             problem = reason;
             failedNanos = ticker.nanos();
-            backoffNanos = maxBackoff > MAX_BACKOFF_NANOS
-                    ? maxBackoff
-                    : Math.clamp(backoffNanos * BACKOFF_MULTIPLIER, INITIAL_BACKOFF_NANOS, maxBackoff);
+            backoffNanos = backoff.after(++failures).toNanos();
             if (!isFirst) return;
         }
         LOG.warn("delivery to event target {} is stalled; events are retained: {}", name, reason);

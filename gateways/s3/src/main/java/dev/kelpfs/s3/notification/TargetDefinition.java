@@ -1,13 +1,11 @@
 package dev.kelpfs.s3.notification;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.core.json.JsonTree;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
+import tools.jackson.databind.JsonNode;
 
 /**
  * An operator-defined event target. Immutable.
@@ -27,28 +25,19 @@ public record TargetDefinition(String id, Map<String, String> settings, long cre
      * @param json an object whose values are strings, numbers, booleans or lists of these
      */
     static TargetDefinition parse(String id, String json, long createdNanos) throws IOException {
-        Struct.Builder object = Struct.newBuilder();
+        Map<String, String> settings = new LinkedHashMap<>();
         try {
-            JsonFormat.parser().merge(json, object);
-        } catch (InvalidProtocolBufferException e) {
+            JsonTree.object(json).forEachEntry((name, value) -> settings.put(name, text(value)));
+        } catch (IllegalArgumentException e) {
             throw new IOException("the definition of target " + id + " is not a JSON object: " + e.getMessage(), e);
         }
-        Map<String, String> settings = new LinkedHashMap<>();
-        object.getFieldsMap().forEach((name, value) -> settings.put(name, text(value)));
         return new TargetDefinition(id, settings, createdNanos);
     }
 
-    private static String text(Value value) {
-        return switch (value.getKindCase()) {
-            case STRING_VALUE -> value.getStringValue();
-            case BOOL_VALUE -> Boolean.toString(value.getBoolValue());
-            case NUMBER_VALUE -> Long.toString((long) value.getNumberValue());
-            case LIST_VALUE ->
-                value.getListValue().getValuesList().stream()
-                        .map(TargetDefinition::text)
-                        .collect(Collectors.joining(","));
-            default -> "";
-        };
+    private static String text(JsonNode value) {
+        if (value.isArray())
+            return value.valueStream().map(TargetDefinition::text).collect(Collectors.joining(","));
+        return value.isObject() || value.isNull() ? "" : value.asString();
     }
 
     /** Returns a setting, or an empty string if it is missing. */

@@ -1,12 +1,9 @@
 package dev.kelpfs.s3.object;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.s3.protocol.S3Error;
 import java.util.List;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A part of an object that was created by a multipart upload. Source: docs/protocol/s3.md, Object attributes.
@@ -22,25 +19,19 @@ record ObjectPart(int number, long start, long end, String checksum) {
     static List<ObjectPart> of(StoredObject object) {
         String json = ObjectAttributes.text(object.entry().getExtendedMap(), BOUNDARIES);
         if (json.isEmpty()) return List.of();
-        ListValue.Builder parts = ListValue.newBuilder();
+        JsonNode parts;
         try {
-            JsonFormat.parser().merge(json, parts);
-        } catch (InvalidProtocolBufferException e) {
+            parts = JsonTree.array(json);
+        } catch (IllegalArgumentException e) {
             throw S3Error.INTERNAL_ERROR.failure(
                     "the object's part boundaries are unreadable; request a byte range instead");
         }
-        return parts.getValuesList().stream()
-                .map(Value::getStructValue)
+        return parts.valueStream()
                 .map(part -> new ObjectPart(
-                        (int) number(part, "part"),
-                        number(part, "startOffset"),
-                        number(part, "endOffset"),
-                        part.getFieldsOrDefault("checksum", Value.getDefaultInstance())
-                                .getStringValue()))
+                        part.path("part").intValue(0),
+                        part.path("startOffset").longValue(0),
+                        part.path("endOffset").longValue(0),
+                        part.path("checksum").stringValue("")))
                 .toList();
-    }
-
-    private static long number(Struct part, String name) {
-        return (long) part.getFieldsOrDefault(name, Value.getDefaultInstance()).getNumberValue();
     }
 }

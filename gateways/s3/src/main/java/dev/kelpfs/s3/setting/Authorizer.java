@@ -1,6 +1,8 @@
 package dev.kelpfs.s3.setting;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
@@ -33,7 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -62,7 +63,7 @@ public final class Authorizer {
     private final Predicate<Request> isSecure;
     private final Supplier<Identities> identities;
     /** Cache of parsed policies, keyed by their text. */
-    private final Map<ByteString, Policy> policies = new ConcurrentHashMap<>();
+    private final Cache<ByteString, Policy> policies = Caches.bounded(MAX_CACHED_POLICIES);
 
     /**
      * Creates an authorizer.
@@ -205,7 +206,7 @@ public final class Authorizer {
                 Optional<Policy> policy = entry.map(
                                 found -> found.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
                         .filter(text -> !text.isEmpty())
-                        .map(text -> policies.get(text));
+                        .map(text -> policies.getIfPresent(text));
                 boolean canReadPolicy =
                         policy.isPresent() && decisions.allow(S3Operation.GET_BUCKET_POLICY, bucket, "");
                 return DenialReasons.of(caller, policyRequest, policy, canReadPolicy, isCrossAccount);
@@ -327,8 +328,7 @@ public final class Authorizer {
 
     private Decision decide(
             ByteString text, Entry bucket, Identity caller, boolean isAnonymous, PolicyRequest request) {
-        if (policies.size() >= MAX_CACHED_POLICIES) policies.clear();
-        Policy policy = policies.computeIfAbsent(
+        Policy policy = policies.get(
                 text,
                 unknown -> Policy.stored(
                         unknown.toStringUtf8(),

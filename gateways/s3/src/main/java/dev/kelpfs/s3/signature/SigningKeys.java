@@ -1,7 +1,7 @@
 package dev.kelpfs.s3.signature;
 
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import com.github.benmanes.caffeine.cache.Cache;
+import dev.kelpfs.core.Caches;
 
 /** Caches signing keys, which are derived from secret keys and valid for one day. Thread-safe. */
 final class SigningKeys {
@@ -9,15 +9,9 @@ final class SigningKeys {
 
     private record Source(CredentialScope scope, String secret) {}
 
-    private final Map<Source, byte[]> cache = new ConcurrentHashMap<>();
+    private final Cache<Source, byte[]> cache = Caches.bounded(MAX_KEYS);
 
     byte[] of(CredentialScope scope, String secret) {
-        Source source = new Source(scope, secret);
-        byte[] key = cache.get(source);
-        if (key != null) return key;
-        byte[] derived = scope.signingKey(secret);
-        if (cache.size() >= MAX_KEYS) cache.clear();
-        cache.put(source, derived);
-        return derived;
+        return cache.get(new Source(scope, secret), _ -> scope.signingKey(secret));
     }
 }

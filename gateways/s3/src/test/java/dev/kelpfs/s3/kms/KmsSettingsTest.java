@@ -3,6 +3,7 @@ package dev.kelpfs.s3.kms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
@@ -91,15 +92,11 @@ class KmsSettingsTest {
     @Test
     void evictsKeysByAgeAndCount() {
         AtomicLong nanos = new AtomicLong(Long.MAX_VALUE - 1);
-        KeyCache<String> keys = new KeyCache<>(nanos::get);
-        for (int i = 0; i <= KeyCache.MAX_ENTRIES; i++) {
-            keys.put("k" + i, "v" + i);
-            assertThat(keys.find("k0").isPresent()).as("recently used").isTrue();
-        }
-        assertThat(keys.find("k1")).isEmpty();
-        assertThat(keys.find("k2")).contains("v2");
-        nanos.addAndGet(KeyCache.TTL.toNanos());
-        assertThat(keys.find("k2")).isEmpty();
+        Cache<String, String> keys = KeyManagement.keyCache(nanos::get);
+        for (int i = 0; i <= KeyManagement.MAX_CACHED_KEYS; i++) keys.put("k" + i, "v" + i);
+        assertThat(keys.asMap().keySet().stream()).hasSize(KeyManagement.MAX_CACHED_KEYS);
+        nanos.addAndGet(KeyManagement.KEY_TTL.toNanos());
+        assertThat(keys.asMap().keySet().stream()).isEmpty();
     }
 
     /** Sends more requests than are allowed to wait for the KMS concurrently. */

@@ -1,16 +1,13 @@
 package dev.kelpfs.sftp.user;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.ListValue;
-import com.google.protobuf.Struct;
-import com.google.protobuf.Value;
-import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.entry.EntryPath;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The users in a JSON file: a list of objects with {@code Username}, {@code Password}, {@code PublicKeys},
@@ -42,15 +39,15 @@ public final class UsersFile {
      * @throws IllegalArgumentException if it is invalid; the message identifies the problem
      */
     public static UsersFile parse(String json) {
-        ListValue.Builder list = ListValue.newBuilder();
+        JsonNode list;
         try {
-            JsonFormat.parser().merge(json, list);
-        } catch (InvalidProtocolBufferException e) {
+            list = JsonTree.array(json);
+        } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("expected a JSON list of users: " + e.getMessage(), e);
         }
         Map<String, Account> accounts = new HashMap<>();
-        for (Value each : list.getValuesList()) {
-            Account account = account(each.getStructValue());
+        for (JsonNode each : list) {
+            Account account = account(each);
             if (accounts.put(account.user.name(), account) != null) {
                 throw new IllegalArgumentException("duplicate user " + account.user.name());
             }
@@ -58,42 +55,33 @@ public final class UsersFile {
         return new UsersFile(accounts);
     }
 
-    private static Account account(Struct user) {
+    private static Account account(JsonNode user) {
         String name = text(user, "Username");
         if (name.isEmpty()) throw new IllegalArgumentException("a user has no Username");
         try {
             Map<String, List<String>> permissions = new LinkedHashMap<>();
-            field(user, "Permissions")
-                    .getStructValue()
-                    .getFieldsMap()
-                    .forEach((path, names) -> permissions.put(path, texts(names)));
+            user.path("Permissions").forEachEntry((path, names) -> permissions.put(path, texts(names)));
             String home = text(user, "HomeDir");
             return new Account(
                     new SftpUser(
                             name,
                             home.isEmpty() ? HOMES.child(name) : EntryPath.parse(home),
-                            (int) field(user, "Uid").getNumberValue(),
-                            (int) field(user, "Gid").getNumberValue(),
+                            (int) user.path("Uid").longValue(0),
+                            (int) user.path("Gid").longValue(0),
                             PathPermissions.parse(permissions)),
                     text(user, "Password"),
-                    texts(field(user, "PublicKeys")));
+                    texts(user.path("PublicKeys")));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("user " + name + ": " + e.getMessage(), e);
         }
     }
 
-    private static Value field(Struct user, String name) {
-        return user.getFieldsMap().getOrDefault(name, Value.getDefaultInstance());
+    private static String text(JsonNode user, String name) {
+        return user.path(name).stringValue("");
     }
 
-    private static String text(Struct user, String name) {
-        return field(user, name).getStringValue();
-    }
-
-    private static List<String> texts(Value list) {
-        return list.getListValue().getValuesList().stream()
-                .map(Value::getStringValue)
-                .toList();
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(each -> each.stringValue("")).toList();
     }
 
     public Optional<Account> find(String name) {

@@ -1,6 +1,8 @@
 package dev.kelpfs.sync.cluster;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryName;
@@ -19,7 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
 /**
@@ -47,12 +48,12 @@ final class TargetBuckets {
     private final Direction direction;
     private final FilerClient source;
     private final FilerClient target;
-    private final Ticker ticker;
-    /** When each bucket was last seen. Entries expire because buckets can be deleted at the target. */
-    private final Map<String, Long> known = new ConcurrentHashMap<>();
+
+    /** Buckets that were seen recently. Entries expire because buckets can be deleted at the target. */
+    private final Cache<String, Boolean> known;
 
     TargetBuckets(Direction direction, FilerClient source, FilerClient target, Ticker ticker) {
-        this.ticker = ticker;
+        this.known = Caches.expiring(MAX_CACHED_BUCKETS, CACHE_TTL, ticker);
         this.direction = direction;
         this.source = source;
         this.target = target;
@@ -66,7 +67,7 @@ final class TargetBuckets {
         String path = direction.targetPath(incoming.path());
         Optional<String> bucket = direction.target().bucketOf(path);
         boolean hasVersions = incoming.entry().getIsDirectory() && path.endsWith(VERSIONS);
-        if (bucket.isEmpty() || (!hasVersions && isKnown(bucket.get()))) return;
+        if (bucket.isEmpty() || (!hasVersions && known.getIfPresent(bucket.get()) != null)) return;
         Optional<String> origin = direction.scope().bucketOf(incoming.path());
         Optional<Entry> sourceBucket = origin.isPresent() ? source.find(origin.get()) : Optional.empty();
         Optional<Entry> targetBucket = target.find(bucket.get());
@@ -76,13 +77,8 @@ final class TargetBuckets {
         if (lacksVersions) settings(sourceBucket).forEach(desired::putExtended);
         if (targetBucket.isEmpty()) create(change, bucket.get(), desired);
         else if (lacksVersions) update(change, bucket.get(), desired);
-        if (known.size() >= MAX_CACHED_BUCKETS) known.clear();
-        known.put(bucket.get(), ticker.nanos());
-    }
 
-    private boolean isKnown(String bucket) {
-        Long seen = known.get(bucket);
-        return seen != null && ticker.since(seen).compareTo(CACHE_TTL) < 0;
+        known.put(bucket.get(), true);
     }
 
     private void create(Change change, String bucket, Entry.Builder settings) throws IOException {

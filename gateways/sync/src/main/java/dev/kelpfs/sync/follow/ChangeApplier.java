@@ -2,6 +2,7 @@ package dev.kelpfs.sync.follow;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.Change.Located;
@@ -25,8 +26,7 @@ import org.slf4j.LoggerFactory;
 final class ChangeApplier {
     private static final Logger LOG = LoggerFactory.getLogger(ChangeApplier.class);
     private static final int RETRIES_PER_ROUND = 100;
-    private static final long FIRST_RETRY_MILLIS = 200;
-    private static final long MAX_RETRY_MILLIS = 6_000;
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofMillis(200), Duration.ofSeconds(6));
     /**
      * Memory budget for pending changes, in KiB. Each change is charged at least 16 KiB, so at most 4096 are pending.
      */
@@ -161,7 +161,7 @@ final class ChangeApplier {
             try {
                 Attempts attempts = new Attempts();
                 for (Outcome last = attempt(step, attempts); last != Outcome.DONE; last = attempt(step, attempts)) {
-                    if (last == Outcome.REJECTED) backOff(attempts);
+                    if (last == Outcome.REJECTED) ticker.sleep(BACKOFF.after(attempts.count()));
                 }
                 finish(step);
             } catch (InterruptedException e) {
@@ -231,16 +231,11 @@ final class ChangeApplier {
             Outcome outcome = apply(step, attempts);
             // While the target is down, back off holding the slot, so that only a few changes probe it. A repeatedly
             // rejected change releases its slot first, so that it does not block others.
-            if (outcome == Outcome.UNAVAILABLE) backOff(attempts);
+            if (outcome == Outcome.UNAVAILABLE) ticker.sleep(BACKOFF.after(attempts.count()));
             return outcome;
         } finally {
             slots.release();
         }
-    }
-
-    private void backOff(Attempts attempts) throws InterruptedException {
-        ticker.sleep(Duration.ofMillis(
-                Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempts.count() - 1, 5))));
     }
 
     private void finish(Step step) {

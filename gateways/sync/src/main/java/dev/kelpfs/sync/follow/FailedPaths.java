@@ -2,8 +2,10 @@ package dev.kelpfs.sync.follow;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.wire.kelp.FailedChanges;
 import dev.kelpfs.wire.kelp.FailedChanges.Item;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,8 +27,7 @@ final class FailedPaths {
      */
     private static final int MAX_WAITS = 11;
 
-    private static final long INITIAL_BACKOFF_NANOS = 5_000_000_000L;
-    private static final int MAX_DOUBLINGS = 6;
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofSeconds(5), Duration.ofSeconds(320));
     private static final int MAX_REASON_CHARACTERS = 500;
     private static final int MAX_EXAMPLES = 100;
 
@@ -68,7 +69,7 @@ final class FailedPaths {
                 .setAttempts(attempts)
                 .setTsNs(known == null ? timeNanos : Math.max(timeNanos, known.item.getTsNs()))
                 .build();
-        byPath.put(path, new Failure(item, nowNanos + backoffNanos(attempts)));
+        byPath.put(path, new Failure(item, nowNanos + BACKOFF.after(attempts).toNanos()));
         version++;
         return true;
     }
@@ -97,7 +98,9 @@ final class FailedPaths {
             Failure failure = each.getValue();
             if (nowNanos - failure.dueNanos < 0) continue;
             due.add(failure.item);
-            each.setValue(new Failure(failure.item, nowNanos + backoffNanos(failure.item.getAttempts())));
+            each.setValue(new Failure(
+                    failure.item,
+                    nowNanos + BACKOFF.after(failure.item.getAttempts()).toNanos()));
         }
         return due;
     }
@@ -105,10 +108,6 @@ final class FailedPaths {
     /** Makes all paths due immediately. */
     void retryAll(long nowNanos) {
         byPath.replaceAll((path, failure) -> new Failure(failure.item, nowNanos));
-    }
-
-    private static long backoffNanos(int attempts) {
-        return INITIAL_BACKOFF_NANOS << Math.clamp(attempts - 1, 0, MAX_DOUBLINGS);
     }
 
     List<Item> all() {

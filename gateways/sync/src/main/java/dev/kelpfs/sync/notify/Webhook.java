@@ -1,5 +1,6 @@
 package dev.kelpfs.sync.notify;
 
+import dev.kelpfs.core.tls.HttpCalls;
 import dev.kelpfs.sync.notify.NotificationQueue.RejectedException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -7,14 +8,10 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Posts messages to a URL. A 2xx response acknowledges the message. */
 final class Webhook implements MessageQueue {
@@ -55,11 +52,10 @@ final class Webhook implements MessageQueue {
     @Override
     public void send(String key, String json) throws IOException {
         HttpRequest.Builder request = HttpRequest.newBuilder(endpoint)
-                .timeout(timeout)
                 .header("Content-Type", "application/json")
                 .POST(BodyPublishers.ofString(json));
         if (!token.isEmpty()) request.header("Authorization", "Bearer " + token);
-        int status = status(request.build());
+        int status = status(request);
         if (status / 100 == 2) return;
         String text = receiver + " returned " + status;
         if (REJECTION_STATUSES.contains(status)) throw new RejectedException(text + " for the change to " + key);
@@ -68,22 +64,17 @@ final class Webhook implements MessageQueue {
                 status / 100 == 3 ? text + ": the receiver has moved; set the endpoint to the new address" : text);
     }
 
-    private int status(HttpRequest request) throws IOException {
-        // HttpClient's request timeout covers only the response headers; waiting on the future also bounds the body.
-        CompletableFuture<HttpResponse<Void>> response = http.sendAsync(request, BodyHandlers.discarding());
+    private int status(HttpRequest.Builder request) throws IOException {
         try {
-            return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS).statusCode();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while sending a change");
-        } catch (TimeoutException e) {
+            return HttpCalls.send(http, request, BodyHandlers.discarding(), timeout)
+                    .statusCode();
+        } catch (InterruptedIOException e) {
+            throw e;
+        } catch (HttpTimeoutException e) {
             throw new IOException(receiver + " did not respond within " + timeout.toSeconds() + " s", e);
-        } catch (ExecutionException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            String reason = cause.getMessage() == null ? cause.getClass().getSimpleName() : cause.getMessage();
-            throw new IOException(receiver + " did not respond: " + reason, cause);
-        } finally {
-            response.cancel(true);
+        } catch (IOException e) {
+            String reason = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
+            throw new IOException(receiver + " did not respond: " + reason, e);
         }
     }
 

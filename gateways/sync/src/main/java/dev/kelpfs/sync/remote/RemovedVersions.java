@@ -3,8 +3,8 @@ package dev.kelpfs.sync.remote;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.wire.filer.Entry;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 
 /**
  * Cache of object versions that were recently deleted or replaced locally. Remote storage may still hold such a
@@ -23,28 +23,21 @@ final class RemovedVersions {
         }
     }
 
-    private final Map<Version, Boolean> versions = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Version, Boolean> eldest) {
-            return size() > MAX_ENTRIES;
-        }
-    };
+    /** Evicted in insertion order; unlike in a cache, the most recent entries must all be present. */
+    private final SequencedSet<Version> versions = new LinkedHashSet<>();
 
     synchronized void add(String object, Entry version) {
         // A retried delete carries only the path, so there is no old version to record.
         if (version.getName().isEmpty()) return;
-        versions.put(
-                new Version(
-                        object,
-                        EntryContent.size(version),
-                        LatestVersions.gatewayTag(version),
-                        EntryContent.etag(version).orElse("")),
-                true);
+        versions.add(new Version(
+                object,
+                EntryContent.size(version),
+                LatestVersions.gatewayTag(version),
+                EntryContent.etag(version).orElse("")));
+        if (versions.size() > MAX_ENTRIES) versions.removeFirst();
     }
 
     synchronized boolean contains(String object, RemoteObject remote) {
-        return versions.keySet().stream().anyMatch(version -> version.matches(object, remote));
+        return versions.stream().anyMatch(version -> version.matches(object, remote));
     }
 }

@@ -2,7 +2,7 @@ package dev.kelpfs.sync.remote;
 
 import dev.kelpfs.sync.follow.Change.Located;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /**
  * Cache of the remote ETags of recently overwritten files, by path. Overwriting a file drops its reference to the old
@@ -11,14 +11,8 @@ import java.util.Map;
 final class ReplacedObjects {
     private static final int MAX_ENTRIES = 10_000;
 
-    private final Map<String, String> etags = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-            return size() > MAX_ENTRIES;
-        }
-    };
+    /** Evicted in insertion order; unlike in a cache, the most recent entries must all be present. */
+    private final SequencedMap<String, String> etags = new LinkedHashMap<>();
 
     /**
      * Records the ETag of a file's object.
@@ -28,6 +22,7 @@ final class ReplacedObjects {
     synchronized void add(Located before) {
         String etag = before.entry().getRemoteEntry().getRemoteETag();
         if (!etag.isEmpty()) etags.put(before.path(), etag);
+        if (etags.size() > MAX_ENTRIES) etags.pollFirstEntry();
     }
 
     synchronized boolean contains(String path, String etag) {
