@@ -116,7 +116,8 @@ final class LargeVolume {
                 .start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
         if (process.waitFor() != 0) throw new IOException("failed to open the large volume");
-        return Duration.ofNanos(Long.parseLong(output));
+        // Log messages may come first.
+        return Duration.ofNanos(Long.parseLong(output.lines().toList().getLast()));
     }
 
     /**
