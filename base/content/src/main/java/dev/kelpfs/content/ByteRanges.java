@@ -1,12 +1,13 @@
 package dev.kelpfs.content;
 
+import dev.kelpfs.content.RangeResponses.RangeRules;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Parses the {@code Range} header of a request against a body of known length. Signed numbers are rejected. */
-public final class ByteRanges {
+final class ByteRanges {
     /** Maximum number of ranges per request. */
-    public static final int MAX_RANGES = 1000;
+    static final int MAX_RANGES = 1000;
 
     private static final String UNIT = "bytes=";
     /** Sentinel for an omitted range start or end. */
@@ -17,7 +18,7 @@ public final class ByteRanges {
     private ByteRanges() {}
 
     /** The result of parsing a {@code Range} header. */
-    public sealed interface Requested {
+    sealed interface Requested {
         /** The whole body was requested; respond with 200. */
         record Whole() implements Requested {}
 
@@ -44,7 +45,7 @@ public final class ByteRanges {
      * @param header the header value, or empty if absent
      * @param total length of the whole body in bytes
      */
-    public static Requested parse(String header, long total, RangeRules rules) {
+    static Requested parse(String header, long total, RangeRules rules) {
         if (header.isEmpty()) return new Requested.Whole();
         if (!header.regionMatches(true, 0, UNIT, 0, UNIT.length())) return new Requested.Whole();
         List<BodyRange> ranges = new ArrayList<>(1);
@@ -96,5 +97,23 @@ public final class ByteRanges {
             value = value > (Long.MAX_VALUE - 9) / 10 ? Long.MAX_VALUE : value * 10 + (c - '0');
         }
         return value;
+    }
+
+    /**
+     * A byte range of a response body.
+     *
+     * @param start offset of the first byte
+     * @param length length in bytes, at least 1
+     */
+    record BodyRange(long start, long length) {
+        BodyRange {
+            if (start < 0 || length < 1)
+                throw new IllegalArgumentException("invalid range: length " + length + ", start " + start);
+        }
+
+        /** Returns the {@code Content-Range} value for a body of {@code total} bytes. */
+        String contentRange(long total) {
+            return "bytes " + start + "-" + (start + length - 1) + "/" + total;
+        }
     }
 }

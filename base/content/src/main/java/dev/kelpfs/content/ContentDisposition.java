@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
  *
  * <p>Source: docs/protocol/volume-server.md, Reading a file.
  */
-public final class ContentDisposition {
+final class ContentDisposition {
     private static final char[] HEX = "0123456789ABCDEF".toCharArray();
     private static final boolean[] TOKEN = tokenCharacters();
 
@@ -19,7 +19,7 @@ public final class ContentDisposition {
      *
      * @param attachment whether browsers should download the file instead of displaying it
      */
-    public static String of(boolean attachment, String name) {
+    static String of(boolean attachment, String name) {
         String start = attachment ? "attachment; filename" : "inline; filename";
         boolean token = true;
         for (int i = 0; i < name.length(); i++) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.content;
 
+import dev.kelpfs.content.ByteRanges.BodyRange;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.content;
 
+import dev.kelpfs.content.ByteRanges.BodyRange;
 import dev.kelpfs.content.ByteRanges.Requested;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.Request;
@@ -237,5 +238,17 @@ public final class RangeResponses {
     private static boolean needsSniffing(Response response) {
         return response.header(CONTENT_TYPE).isEmpty()
                 && response.header(HttpHeaderNames.CONTENT_ENCODING).isEmpty();
+    }
+
+    /** Policy for unusual {@code Range} headers. A single valid range is handled identically under all policies. */
+    public enum RangeRules {
+        /**
+         * RFC 9110, section 14.2: ranges past the end are ignored. Other units, an empty list, and ranges whose total
+         * length exceeds the body yield the whole body. Malformed ranges and lists with no satisfiable range yield 416.
+         */
+        STANDARD,
+
+        /** S3 behavior: a single range is handled as usual; multiple or malformed ranges yield the whole body. */
+        SINGLE
     }
 }

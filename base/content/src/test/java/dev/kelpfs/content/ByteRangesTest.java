@@ -2,7 +2,9 @@ package dev.kelpfs.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.content.ByteRanges.BodyRange;
 import dev.kelpfs.content.ByteRanges.Requested;
+import dev.kelpfs.content.RangeResponses.RangeRules;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,6 +3,7 @@ package dev.kelpfs.content;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.content.RangeResponses.RangeRules;
 import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The destination of a {@link BodyWriter}. Writes block while more than {@link HttpLimits#responseWindowBytes} are in
+ * The destination of a {@link Writer}. Writes block while more than {@link HttpLimits#responseWindowBytes} are in
  * flight to the client. Confined to the writer's thread.
  */
 public interface BodySink {
@@ -39,5 +39,15 @@ public interface BodySink {
      */
     default int pieceBytes() {
         return 64 << 10;
+    }
+
+    /** Produces a response body on a virtual thread. */
+    @FunctionalInterface
+    interface Writer {
+        /**
+         * Writes the whole body. If this throws before the first byte is written, the client receives an error response;
+         * after that, the connection is closed so that the client detects the truncation.
+         */
+        void writeTo(BodySink sink) throws IOException, InterruptedException;
     }
 }

@@ -3,6 +3,7 @@ package dev.kelpfs.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http.HttpMethod;
+import java.nio.ByteBuffer;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -216,6 +217,26 @@ final class HttpExchange implements Exchange {
             new StreamedResponse(connection, this, response, body).run();
         } else {
             respond(response);
+        }
+    }
+
+    /** Reads a fully buffered body. The buffer's owner must retain it until the handler has responded. */
+    private static final class CollectedBody implements BodyReader {
+        private final ByteBuf bytes;
+
+        CollectedBody(ByteBuf bytes) {
+            this.bytes = bytes.duplicate();
+        }
+
+        @Override
+        public int read(ByteBuffer target) {
+            if (!target.hasRemaining()) return 0;
+            int count = Math.min(bytes.readableBytes(), target.remaining());
+            if (count == 0) return END;
+            int limit = target.limit();
+            bytes.readBytes(target.limit(target.position() + count));
+            target.limit(limit);
+            return count;
         }
     }
 }

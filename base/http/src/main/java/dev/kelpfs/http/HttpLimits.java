@@ -106,18 +106,6 @@ public record HttpLimits(
                 drainBytes);
     }
 
-    public HttpLimits withDrainBytes(int bytes) {
-        return new HttpLimits(
-                maxUriBytes,
-                maxHeaderBytes,
-                maxHeaders,
-                maxBodyBytes,
-                maxConnections,
-                requestWindowBytes,
-                responseWindowBytes,
-                bytes);
-    }
-
     private static void positive(long value, String name) {
         if (value <= 0) throw new IllegalArgumentException(name + " must be positive, got " + value);
     }

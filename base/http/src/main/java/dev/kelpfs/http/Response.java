@@ -126,13 +126,13 @@ public final class Response {
      * Streams the body from {@code writer}, which must produce exactly {@code lengthBytes} bytes; otherwise the
      * connection is aborted.
      */
-    public Response stream(long lengthBytes, BodyWriter writer) {
+    public Response stream(long lengthBytes, BodySink.Writer writer) {
         if (lengthBytes < 0) throw new IllegalArgumentException("body length must not be negative, got " + lengthBytes);
         return replaceBody(new ResponseBody.Stream(lengthBytes, writer));
     }
 
     /** Streams the body from {@code writer} using chunked encoding. */
-    public Response stream(BodyWriter writer) {
+    public Response stream(BodySink.Writer writer) {
         return replaceBody(new ResponseBody.Stream(ResponseBody.Stream.UNKNOWN, writer));
     }
 
@@ -154,7 +154,7 @@ public final class Response {
         return switch (body) {
             case ResponseBody.Empty() -> OptionalLong.of(Math.max(0, headLength));
             case ResponseBody.Bytes(ByteBuf bytes) -> OptionalLong.of(bytes.readableBytes());
-            case ResponseBody.Stream(long length, BodyWriter _) ->
+            case ResponseBody.Stream(long length, BodySink.Writer _) ->
                 length == ResponseBody.Stream.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(length);
         };
     }

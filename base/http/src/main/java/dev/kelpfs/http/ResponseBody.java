@@ -17,7 +17,7 @@ sealed interface ResponseBody {
      *
      * @param length the exact number of bytes, or {@link #UNKNOWN}
      */
-    record Stream(long length, BodyWriter writer) implements ResponseBody {
+    record Stream(long length, BodySink.Writer writer) implements ResponseBody {
         static final long UNKNOWN = -1;
     }
 }

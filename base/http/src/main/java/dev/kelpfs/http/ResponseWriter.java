@@ -53,7 +53,7 @@ final class ResponseWriter {
                 long declaredLength = exchange.isHead() ? response.headLengthOrUnset() : Response.UNSET;
                 writeHead(exchange, response, keepAlive, bodyAllowed ? Math.max(0, declaredLength) : NO_LENGTH);
             }
-            case ResponseBody.Stream(long length, BodyWriter _) ->
+            case ResponseBody.Stream(long length, BodySink.Writer _) ->
                 writeHead(exchange, response, keepAlive, bodyAllowed && length >= 0 ? length : NO_LENGTH);
             case ResponseBody.Bytes(ByteBuf bytes) -> {
                 if (sendsBody(exchange, response)) {

@@ -13,6 +13,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +31,7 @@ public final class ImageProcessor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ImageProcessor.class);
     private static final int THREADS = 2;
     private static final int IDLE_SECONDS = 30;
-    private static final Attempt UNCHANGED = new Attempt.Done(new ImageResult.Unchanged());
+    private static final Attempt UNCHANGED = new Attempt.Done(new Result.Unchanged());
 
     private final ImageLimits limits;
     private final ImageMemory memory;
@@ -71,7 +72,7 @@ public final class ImageProcessor implements AutoCloseable {
      *
      * @throws IOException if the file cannot be read
      */
-    public ImageResult transform(ImageSource file, ImageFormat format, ResizeRequest request)
+    public Result transform(Source file, ImageFormat format, ResizeRequest request)
             throws IOException, InterruptedException {
         return process(file, (content, reservation) -> {
             try (ImageDecoder reader = ImageDecoder.open(content).orElse(null)) {
@@ -106,18 +107,18 @@ public final class ImageProcessor implements AutoCloseable {
         Optional<ResizePlan> plan = ResizePlan.of(request, ImageFormat.GIF, animation.width(), animation.height());
         if (plan.isEmpty()) return UNCHANGED;
         Optional<String> pixels = ImageLimits.tooManyPixels(animation.width(), animation.height(), animation.frames());
-        if (pixels.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(pixels.get()));
+        if (pixels.isPresent()) return new Attempt.Done(new Result.TooLarge(pixels.get()));
         long bytes = ImageLimits.bytes(file.length, plan.get(), 2L * animation.width() * animation.height())
                 + plan.get().pixels() * animation.frames();
         Optional<String> memoryError = limits.tooMuchMemory(bytes, plan.get());
-        if (memoryError.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(memoryError.get()));
+        if (memoryError.isPresent()) return new Attempt.Done(new Result.TooLarge(memoryError.get()));
         if (!reservation.resize(bytes)) return new Attempt.NeedsMore(bytes);
         ResizePlan.Region part = plan.get().part();
         byte[] result = animation.transform(
                 file,
                 frame -> resized(frame.getSubimage(part.left(), part.top(), part.width(), part.height()), plan.get()));
         reservation.shrinkToResult(result.length);
-        return new Attempt.Done(new ImageResult.Changed(result, reservation::close));
+        return new Attempt.Done(new Result.Changed(result, reservation::close));
     }
 
     /**
@@ -133,7 +134,7 @@ public final class ImageProcessor implements AutoCloseable {
      * Rotates a JPEG upright according to its EXIF orientation (see {@link #isRotated}). The result has no EXIF
      * orientation tag.
      */
-    public ImageResult upright(ImageSource file) throws IOException, InterruptedException {
+    public Result upright(Source file) throws IOException, InterruptedException {
         return process(file, (content, reservation) -> {
             try (ImageDecoder reader = ImageDecoder.open(content).orElse(null)) {
                 if (reader == null) return UNCHANGED;
@@ -166,7 +167,7 @@ public final class ImageProcessor implements AutoCloseable {
     }
 
     private sealed interface Attempt {
-        record Done(ImageResult result) implements Attempt {}
+        record Done(Result result) implements Attempt {}
 
         /** The job needs more memory than is currently available. */
         record NeedsMore(long bytes) implements Attempt {}
@@ -177,15 +178,15 @@ public final class ImageProcessor implements AutoCloseable {
         byte[] encode(BufferedImage decoded) throws IOException;
     }
 
-    private ImageResult process(ImageSource file, Job job) throws IOException, InterruptedException {
-        if (!requests.tryAcquire()) return new ImageResult.Busy();
+    private Result process(Source file, Job job) throws IOException, InterruptedException {
+        if (!requests.tryAcquire()) return new Result.Busy();
         try {
             long bytes = limits.initialBytes(file.bytes());
             while (true) {
                 Optional<ImageMemory.Reservation> reservation = memory.acquire(bytes, maxWait, file.abandoned());
-                if (reservation.isEmpty()) return new ImageResult.Busy();
+                if (reservation.isEmpty()) return new Result.Busy();
                 switch (attempt(file, job, reservation.get())) {
-                    case Attempt.Done(ImageResult result) -> {
+                    case Attempt.Done(Result result) -> {
                         return result;
                     }
                     // Release the current reservation before waiting for a larger one, to avoid deadlock.
@@ -198,13 +199,13 @@ public final class ImageProcessor implements AutoCloseable {
     }
 
     /** Runs the job once and then releases its memory reservation, unless ownership has passed to the result. */
-    private Attempt attempt(ImageSource file, Job job, ImageMemory.Reservation reservation)
+    private Attempt attempt(Source file, Job job, ImageMemory.Reservation reservation)
             throws IOException, InterruptedException {
         boolean transferred = false;
         try {
             byte[] content = file.content().fetch();
             Attempt attempt = onThread(() -> job.run(content, reservation));
-            transferred = attempt instanceof Attempt.Done(ImageResult.Changed _);
+            transferred = attempt instanceof Attempt.Done(Result.Changed _);
             return attempt;
         } finally {
             if (!transferred) reservation.close();
@@ -215,15 +216,15 @@ public final class ImageProcessor implements AutoCloseable {
             byte[] file, ImageMemory.Reservation reservation, ImageDecoder reader, ResizePlan plan, Step step)
             throws IOException {
         Optional<String> pixels = ImageLimits.tooManyPixels(reader.width(), reader.height(), 1);
-        if (pixels.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(pixels.get()));
+        if (pixels.isPresent()) return new Attempt.Done(new Result.TooLarge(pixels.get()));
         int subsampling = ImageLimits.step(plan);
         long bytes = ImageLimits.bytes(file.length, plan, reader.heldPixels(plan.part(), subsampling));
         Optional<String> memoryError = limits.tooMuchMemory(bytes, plan);
-        if (memoryError.isPresent()) return new Attempt.Done(new ImageResult.TooLarge(memoryError.get()));
+        if (memoryError.isPresent()) return new Attempt.Done(new Result.TooLarge(memoryError.get()));
         if (!reservation.resize(bytes)) return new Attempt.NeedsMore(bytes);
         byte[] result = step.encode(reader.read(plan.part(), subsampling));
         reservation.shrinkToResult(result.length);
-        return new Attempt.Done(new ImageResult.Changed(result, reservation::close));
+        return new Attempt.Done(new Result.Changed(result, reservation::close));
     }
 
     private static BufferedImage resized(BufferedImage decoded, ResizePlan plan) {
@@ -237,7 +238,7 @@ public final class ImageProcessor implements AutoCloseable {
         try {
             threads.execute(task);
         } catch (RejectedExecutionException e) {
-            return new Attempt.Done(new ImageResult.Busy());
+            return new Attempt.Done(new Result.Busy());
         }
         try {
             return task.get();
@@ -246,6 +247,46 @@ public final class ImageProcessor implements AutoCloseable {
             // Decoders throw arbitrary exceptions for corrupt files; treat those files as non-images.
             LOG.debug("failed to decode an image", e.getCause());
             return UNCHANGED;
+        }
+    }
+
+    /** The result of transforming an image. */
+    public sealed interface Result {
+        /**
+         * The transformed image.
+         *
+         * @param bytes the encoded image
+         * @param onClose must be called once the bytes are no longer needed, to release their memory
+         */
+        record Changed(byte[] bytes, Runnable onClose) implements Result {}
+
+        /** The file cannot be decoded, or needs no change. */
+        record Unchanged() implements Result {}
+
+        /**
+         * The image exceeds a limit.
+         *
+         * @param reason describes the limit that was exceeded and the remedy
+         */
+        record TooLarge(String reason) implements Result {}
+
+        /** Too many requests are queued, or no memory became available in time. */
+        record Busy() implements Result {}
+    }
+
+    /**
+     * An image file that is not read until memory has been reserved for it.
+     *
+     * @param bytes the file length
+     * @param content reads the whole file; called on the requesting thread, and called again if the job has to restart with
+     *     a larger reservation
+     * @param abandoned returns whether the client has disconnected
+     */
+    public record Source(long bytes, Content content, BooleanSupplier abandoned) {
+        /** Reads the file. */
+        @FunctionalInterface
+        public interface Content {
+            byte[] fetch() throws IOException, InterruptedException;
         }
     }
 }

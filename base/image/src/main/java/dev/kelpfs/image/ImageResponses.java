@@ -28,15 +28,16 @@ public record ImageResponses(ImageProcessor processor) {
                         "the image is " + bytes + " bytes, which exceeds the processing limit of "
                                 + processor.maxFileBytes() + "; request the original without resizing or cropping");
             }
-            ImageSource file = new ImageSource(bytes, content::readAll, request::isAbandoned);
+            ImageProcessor.Source file = new ImageProcessor.Source(bytes, content::readAll, request::isAbandoned);
             return switch (processor.transform(file, format, resize)) {
-                case ImageResult.Changed(byte[] result, Runnable onClose) -> new InMemoryContent(result, onClose);
-                case ImageResult.Unchanged _ -> {
+                case ImageProcessor.Result.Changed(byte[] result, Runnable onClose) ->
+                    new InMemoryContent(result, onClose);
+                case ImageProcessor.Result.Unchanged _ -> {
                     transferred = true;
                     yield content;
                 }
-                case ImageResult.TooLarge(String reason) -> throw new HttpException(UNPROCESSABLE, reason);
-                case ImageResult.Busy _ -> throw busy();
+                case ImageProcessor.Result.TooLarge(String reason) -> throw new HttpException(UNPROCESSABLE, reason);
+                case ImageProcessor.Result.Busy _ -> throw busy();
             };
         } finally {
             if (!transferred) content.close();

@@ -27,14 +27,15 @@ public record UploadRotation(ImageProcessor processor, boolean enabled) {
      * @return empty if the file is already upright, not an image, or too large
      * @throws HttpException 503 if too many images are being processed
      */
-    public Optional<ImageResult.Changed> apply(UploadedFile file) throws IOException, InterruptedException {
+    public Optional<ImageProcessor.Result.Changed> apply(UploadedFile file) throws IOException, InterruptedException {
         long bytes = file.bytes();
         if (bytes > processor.maxFileBytes()) return Optional.empty();
         if (!ImageProcessor.isRotated(file.start(ImageProcessor.ORIENTATION_BYTES))) return Optional.empty();
-        return switch (processor.upright(new ImageSource(bytes, () -> file.start((int) bytes), () -> false))) {
-            case ImageResult.Changed upright -> Optional.of(upright);
-            case ImageResult.Unchanged _, ImageResult.TooLarge _ -> Optional.empty();
-            case ImageResult.Busy _ -> throw ImageResponses.busy();
+        return switch (processor.upright(
+                new ImageProcessor.Source(bytes, () -> file.start((int) bytes), () -> false))) {
+            case ImageProcessor.Result.Changed upright -> Optional.of(upright);
+            case ImageProcessor.Result.Unchanged _, ImageProcessor.Result.TooLarge _ -> Optional.empty();
+            case ImageProcessor.Result.Busy _ -> throw ImageResponses.busy();
         };
     }
 

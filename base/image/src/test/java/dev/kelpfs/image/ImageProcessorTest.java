@@ -50,15 +50,15 @@ class ImageProcessorTest {
         return out.toByteArray();
     }
 
-    private ImageSource file() {
-        return new ImageSource(photo.length, photo::clone, () -> false);
+    private ImageProcessor.Source file() {
+        return new ImageProcessor.Source(photo.length, photo::clone, () -> false);
     }
 
     @Test
     void concurrentRequestsStayWithinMemoryLimit() throws Exception {
         AtomicInteger held = new AtomicInteger();
         AtomicInteger peak = new AtomicInteger();
-        ImageSource counted = new ImageSource(
+        ImageProcessor.Source counted = new ImageProcessor.Source(
                 photo.length,
                 () -> {
                     peak.accumulateAndGet(held.incrementAndGet(), Math::max);
@@ -67,18 +67,18 @@ class ImageProcessorTest {
                 () -> false);
         try (ImageProcessor processor = new ImageProcessor(memoryBytes, Await.MAX_TIMEOUT);
                 ExecutorService clients = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Future<ImageResult>> futures = new ArrayList<>();
+            List<Future<ImageProcessor.Result>> futures = new ArrayList<>();
             for (int i = 0; i < 50; i++) {
                 futures.add(clients.submit(() -> {
-                    ImageResult outcome = processor.transform(counted, ImageFormat.PNG, SMALL);
+                    ImageProcessor.Result outcome = processor.transform(counted, ImageFormat.PNG, SMALL);
                     held.decrementAndGet();
-                    if (outcome instanceof ImageResult.Changed changed)
+                    if (outcome instanceof ImageProcessor.Result.Changed changed)
                         changed.onClose().run();
                     return outcome;
                 }));
             }
-            for (Future<ImageResult> result : futures) {
-                assertThat(result.get(60, TimeUnit.SECONDS)).isInstanceOf(ImageResult.Changed.class);
+            for (Future<ImageProcessor.Result> result : futures) {
+                assertThat(result.get(60, TimeUnit.SECONDS)).isInstanceOf(ImageProcessor.Result.Changed.class);
             }
         }
         assertThat((long) peak.get() * photo.length).as("files on the heap").isLessThanOrEqualTo(memoryBytes);
@@ -88,17 +88,18 @@ class ImageProcessorTest {
     void resultHoldsMemoryUntilSent() throws Exception {
         long capacity = 2 * memoryBytes;
         try (ImageProcessor processor = new ImageProcessor(capacity, Duration.ofMillis(50))) {
-            List<ImageResult.Changed> results = new ArrayList<>();
-            ImageResult last = processor.transform(file(), ImageFormat.PNG, HALF);
-            while (last instanceof ImageResult.Changed changed) {
+            List<ImageProcessor.Result.Changed> results = new ArrayList<>();
+            ImageProcessor.Result last = processor.transform(file(), ImageFormat.PNG, HALF);
+            while (last instanceof ImageProcessor.Result.Changed changed) {
                 results.add(changed);
                 assertThat(results.stream().mapToLong(one -> one.bytes().length).sum())
                         .isLessThan(capacity);
                 last = processor.transform(file(), ImageFormat.PNG, HALF);
             }
-            assertThat(last).isInstanceOf(ImageResult.Busy.class);
+            assertThat(last).isInstanceOf(ImageProcessor.Result.Busy.class);
             results.forEach(one -> one.onClose().run());
-            assertThat(processor.transform(file(), ImageFormat.PNG, HALF)).isInstanceOf(ImageResult.Changed.class);
+            assertThat(processor.transform(file(), ImageFormat.PNG, HALF))
+                    .isInstanceOf(ImageProcessor.Result.Changed.class);
         }
     }
 
@@ -169,7 +170,7 @@ class ImageProcessorTest {
     void boundsQueue() throws Exception {
         CountDownLatch slowDisk = new CountDownLatch(1);
         Set<Thread> waiting = ConcurrentHashMap.newKeySet();
-        ImageSource slow = new ImageSource(
+        ImageProcessor.Source slow = new ImageProcessor.Source(
                 photo.length,
                 () -> {
                     slowDisk.await();
@@ -188,7 +189,8 @@ class ImageProcessorTest {
                     "all but the first request are waiting",
                     Await.MAX_TIMEOUT,
                     () -> waiting.size() == ImageProcessor.MAX_REQUESTS - 1);
-            assertThat(processor.transform(file(), ImageFormat.PNG, SMALL)).isInstanceOf(ImageResult.Busy.class);
+            assertThat(processor.transform(file(), ImageFormat.PNG, SMALL))
+                    .isInstanceOf(ImageProcessor.Result.Busy.class);
             clients.shutdownNow();
             slowDisk.countDown();
         }

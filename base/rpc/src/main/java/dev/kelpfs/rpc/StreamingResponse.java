@@ -2,6 +2,7 @@ package dev.kelpfs.rpc;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
@@ -76,6 +77,15 @@ public final class StreamingResponse<T> {
             throw new ClientDisconnectedException("the server is shutting down");
         } finally {
             lock.unlock();
+        }
+    }
+
+    /** Thrown when the client of a streaming call has disconnected or stopped reading. */
+    public static final class ClientDisconnectedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        ClientDisconnectedException(String message) {
+            super(message);
         }
     }
 }

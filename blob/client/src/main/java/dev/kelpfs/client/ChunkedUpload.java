@@ -1,9 +1,9 @@
 package dev.kelpfs.client;
 
 import dev.kelpfs.client.FileUploads.Piece;
+import dev.kelpfs.core.ChunkManifest;
+import dev.kelpfs.core.ChunkManifest.Chunk;
 import dev.kelpfs.core.FileId;
-import dev.kelpfs.core.manifest.ChunkManifest;
-import dev.kelpfs.core.manifest.ChunkManifest.Chunk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;

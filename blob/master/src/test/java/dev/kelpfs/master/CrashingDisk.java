@@ -2,8 +2,8 @@ package dev.kelpfs.master;
 
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingDisk;
-import dev.kelpfs.disk.forwarding.ForwardingFile;
+import dev.kelpfs.disk.ForwardingDisk;
+import dev.kelpfs.disk.ForwardingFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -9,7 +9,7 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingDisk;
+import dev.kelpfs.disk.ForwardingDisk;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.testkit.Await;

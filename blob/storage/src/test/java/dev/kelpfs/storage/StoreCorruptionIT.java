@@ -13,7 +13,7 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingDisk;
+import dev.kelpfs.disk.ForwardingDisk;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.volume.AppendResult;

@@ -2,7 +2,7 @@ package dev.kelpfs.storage;
 
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingDisk;
+import dev.kelpfs.disk.ForwardingDisk;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package dev.kelpfs.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingDisk;
-import dev.kelpfs.disk.forwarding.ForwardingFile;
+import dev.kelpfs.disk.ForwardingDisk;
+import dev.kelpfs.disk.ForwardingFile;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectories;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingDisk;
-import dev.kelpfs.disk.forwarding.ForwardingFile;
+import dev.kelpfs.disk.ForwardingDisk;
+import dev.kelpfs.disk.ForwardingFile;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.storage.StoreEnvironment;

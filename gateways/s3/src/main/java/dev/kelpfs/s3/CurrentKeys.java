@@ -4,7 +4,7 @@ import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.protocol.IamException;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.s3.protocol.S3Error;
-import dev.kelpfs.s3.signature.KeyHolders;
+import dev.kelpfs.s3.signature.Authenticator.KeyHolders;
 import java.io.UncheckedIOException;
 
 /** Looks up user and session access keys, reporting failures with S3 error codes. */

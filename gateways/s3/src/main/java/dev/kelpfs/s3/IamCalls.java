@@ -19,7 +19,7 @@ import dev.kelpfs.s3.protocol.QueryParameters;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.s3.setting.Authorizer;
 import dev.kelpfs.s3.signature.Authenticator;
-import dev.kelpfs.s3.signature.ServiceSender;
+import dev.kelpfs.s3.signature.Authenticator.ServiceSender;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

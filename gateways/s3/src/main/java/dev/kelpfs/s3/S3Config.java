@@ -19,7 +19,6 @@ import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.s3.monitoring.AuditSettings;
 import dev.kelpfs.s3.notification.EventTargets;
 import dev.kelpfs.s3.protocol.BucketHosts;
-import dev.kelpfs.s3.store.FileModeTree;
 import dev.kelpfs.serving.ServerConfig;
 import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.serving.TrustedProxies;

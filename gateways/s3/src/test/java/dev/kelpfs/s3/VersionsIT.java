@@ -14,7 +14,6 @@ import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.ObjectWriter;
 import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.protocol.ObjectAddress;
-import dev.kelpfs.s3.store.BucketCacheTree;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.exchanges.RawHttpClient;

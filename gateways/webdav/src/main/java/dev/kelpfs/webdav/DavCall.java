@@ -5,8 +5,7 @@ import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.files.FileAccess.Caller;
-import dev.kelpfs.webdav.lock.IfHeader;
-import dev.kelpfs.webdav.lock.Locks.Submitted;
+import dev.kelpfs.webdav.Locks.Submitted;
 import java.io.IOException;
 import java.util.Locale;
 

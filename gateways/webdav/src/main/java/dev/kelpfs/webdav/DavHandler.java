@@ -8,8 +8,6 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.files.FileAccess.Caller;
-import dev.kelpfs.webdav.lock.IfHeader;
-import dev.kelpfs.webdav.lock.Locks;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.io.UncheckedIOException;

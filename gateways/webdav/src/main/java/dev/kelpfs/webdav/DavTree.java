@@ -10,7 +10,6 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.files.FileAccess;
 import dev.kelpfs.identity.files.FileAccess.Use;
-import dev.kelpfs.webdav.lock.StoredLocks;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.InstantSource;

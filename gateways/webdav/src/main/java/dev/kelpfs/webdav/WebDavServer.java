@@ -3,7 +3,7 @@ package dev.kelpfs.webdav;
 import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.content.RangeResponses;
-import dev.kelpfs.content.RangeRules;
+import dev.kelpfs.content.RangeResponses.RangeRules;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.tls.Tls;
@@ -24,7 +24,6 @@ import dev.kelpfs.serving.CertificateRefresh;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
-import dev.kelpfs.webdav.lock.StoredLocks;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

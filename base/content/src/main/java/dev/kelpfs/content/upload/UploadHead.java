@@ -1,6 +1,7 @@
 package dev.kelpfs.content.upload;
 
 import dev.kelpfs.content.HeaderText;
+import dev.kelpfs.content.upload.UploadParser.MediaTypeRule;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.media.MalformedMediaTypeException;
 import dev.kelpfs.http.media.MediaType;
@@ -20,7 +21,7 @@ import java.util.Locale;
  */
 public record UploadHead(String name, String mime, String encoding, String expectedMd5) {
     /** The gzip content encoding, which servers decompress for clients that do not accept it. */
-    public static final String GZIP = "gzip";
+    static final String GZIP = "gzip";
 
     private static final String OCTET_STREAM = "application/octet-stream";
     /** The default type sent by curl and wget; it carries no information about the file. */

@@ -1,7 +1,6 @@
 /**
- * Parses raw and multipart uploads. {@link dev.kelpfs.content.upload.UploadFormat} identifies the body format,
- * {@link dev.kelpfs.content.upload.UploadParser} reads the file into memory, and
- * {@link dev.kelpfs.content.upload.UploadStream} streams it. {@link dev.kelpfs.content.upload.UploadMemory} limits the
+ * Parses raw and multipart uploads. {@link dev.kelpfs.content.upload.UploadFormat} identifies the body format, and
+ * {@link dev.kelpfs.content.upload.UploadParser} reads the file into memory. {@link dev.kelpfs.content.upload.UploadMemory} limits the
  * memory used by large bodies, and {@link dev.kelpfs.content.upload.UserMetadata} handles the headers stored with a
  * file.
  *

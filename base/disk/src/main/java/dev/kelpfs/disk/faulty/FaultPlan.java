@@ -1,5 +1,7 @@
 package dev.kelpfs.disk.faulty;
 
+import java.nio.file.Path;
+
 /** Decides which fault to inject into each call. Invoked under the disk's lock, in call order. */
 @FunctionalInterface
 public interface FaultPlan {
@@ -13,5 +15,25 @@ public interface FaultPlan {
      */
     static FaultPlan crashAt(int number, int doneBytes) {
         return call -> call.number() == number ? new Fault.Crash(doneBytes) : Fault.NONE;
+    }
+
+    /**
+     * A call made to a faulty disk.
+     *
+     * @param number one-based index among mutating and sync calls; 0 for a read
+     * @param bytes length of the write, read or reservation; otherwise 0
+     */
+    record DiskCall(int number, Kind kind, Path path, long bytes) {
+        public enum Kind {
+            READ,
+            CREATE,
+            RESERVE,
+            WRITE,
+            TRUNCATE,
+            SYNC,
+            RENAME,
+            DELETE,
+            SYNC_DIRECTORY
+        }
     }
 }

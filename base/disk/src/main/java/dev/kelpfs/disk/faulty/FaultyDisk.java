@@ -5,6 +5,7 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.DiskSpace;
+import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -329,5 +330,14 @@ public final class FaultyDisk implements Disk {
 
     private static Path clean(Path path) {
         return path.toAbsolutePath().normalize();
+    }
+
+    /** Thrown by every call after a simulated process crash. */
+    public static final class CrashedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        public CrashedException() {
+            super("simulated process crash");
+        }
     }
 }

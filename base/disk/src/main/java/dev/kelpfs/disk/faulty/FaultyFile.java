@@ -2,6 +2,8 @@ package dev.kelpfs.disk.faulty;
 
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskFullException;
+import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
+import dev.kelpfs.disk.faulty.FaultyDisk.CrashedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

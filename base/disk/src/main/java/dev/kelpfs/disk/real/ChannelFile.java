@@ -16,6 +16,8 @@ import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.AbstractExecutorService;
@@ -29,6 +31,10 @@ import java.util.concurrent.TimeUnit;
  * interrupted.
  */
 final class ChannelFile implements DiskFile {
+    private static final FileAttribute<?>[] NONE = {};
+    private static final FileAttribute<?>[] READ_AND_WRITE = {
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
+    };
     private static final CallerRuns CALLER_RUNS = new CallerRuns();
 
     private final Path path;
@@ -54,8 +60,7 @@ final class ChannelFile implements DiskFile {
             }
             throw new FileSystemException(path.toString(), null, "is a directory, expected a file");
         }
-        AsynchronousFileChannel channel =
-                AsynchronousFileChannel.open(path, options, CALLER_RUNS, OwnerOnly.attributes(path));
+        AsynchronousFileChannel channel = AsynchronousFileChannel.open(path, options, CALLER_RUNS, ownerOnly(path));
         return new ChannelFile(path, mode != Open.READ, channel);
     }
 
@@ -207,5 +212,10 @@ final class ChannelFile implements DiskFile {
         public boolean awaitTermination(long timeout, TimeUnit unit) {
             return true;
         }
+    }
+
+    /** Returns the attributes for a new file, or none on non-POSIX file systems. */
+    static FileAttribute<?>[] ownerOnly(Path path) {
+        return path.getFileSystem().supportedFileAttributeViews().contains("posix") ? READ_AND_WRITE : NONE;
     }
 }

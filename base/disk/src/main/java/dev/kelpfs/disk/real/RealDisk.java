@@ -4,6 +4,7 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.DiskSpace;
+import dev.kelpfs.disk.real.NativeFile.NowaitReadSupport;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -70,7 +70,7 @@ final class RealLock implements DiskLock {
     /** Returns the file's identity, which is the same through every link to it. Creates the file if it is missing. */
     private static Object keyOf(Path path) throws IOException {
         try {
-            Files.createFile(path, OwnerOnly.attributes(path));
+            Files.createFile(path, ChannelFile.ownerOnly(path));
         } catch (FileAlreadyExistsException e) {
             // The file already exists, so no descriptor was opened.
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.faulty.DiskCall.Kind;
+import dev.kelpfs.disk.faulty.FaultPlan.DiskCall.Kind;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.testkit.Seed;
 import java.io.IOException;

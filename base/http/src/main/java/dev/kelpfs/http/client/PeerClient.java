@@ -7,6 +7,7 @@ import dev.kelpfs.http.TlsLayer;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -125,6 +126,22 @@ public final class PeerClient implements AutoCloseable {
             closed.await(CLOSE_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Thrown when a peer does not respond, or its response is truncated. The message names the peer. */
+    public static final class PeerException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private final PeerFailure kind;
+
+        PeerException(PeerFailure kind, String message) {
+            super(message);
+            this.kind = kind;
+        }
+
+        public PeerFailure kind() {
+            return kind;
         }
     }
 }

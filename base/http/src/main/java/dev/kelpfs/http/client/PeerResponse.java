@@ -4,6 +4,7 @@ import dev.kelpfs.http.BodyReader;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.http.client.PeerClient.PeerException;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;

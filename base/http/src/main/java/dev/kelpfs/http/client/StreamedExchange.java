@@ -1,6 +1,7 @@
 package dev.kelpfs.http.client;
 
 import dev.kelpfs.http.BodyQueue;
+import dev.kelpfs.http.client.PeerClient.PeerException;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpUtil;

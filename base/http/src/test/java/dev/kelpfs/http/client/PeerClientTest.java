@@ -14,6 +14,7 @@ import dev.kelpfs.http.HttpTimeouts;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.Routes;
+import dev.kelpfs.http.client.PeerClient.PeerException;
 import dev.kelpfs.testkit.Seed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

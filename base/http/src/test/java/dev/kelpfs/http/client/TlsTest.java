@@ -16,6 +16,7 @@ import dev.kelpfs.http.HttpServerOptions;
 import dev.kelpfs.http.HttpTimeouts;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.Routes;
+import dev.kelpfs.http.client.PeerClient.PeerException;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.tls.TestAuthority;

@@ -1,7 +1,7 @@
 package dev.kelpfs.consensus.state;
 
-import dev.kelpfs.core.volumes.SortedVolumeMap;
-import dev.kelpfs.core.volumes.VolumeMap;
+import dev.kelpfs.core.SortedVolumeMap;
+import dev.kelpfs.core.VolumeMap;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.core.tls.LazyHttpClient;
 import dev.kelpfs.core.tls.PeerHttpSettings;
+import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.BodyReader;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.Exchange;
@@ -336,28 +337,8 @@ public final class HttpForwarder implements AutoCloseable {
             if (small) return buffered.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(buffered);
             return BodyPublishers.ofInputStream(() -> {
                 readStarted = true;
-                return new ReaderStream(rest);
+                return new BodyInputStream(rest);
             });
-        }
-    }
-
-    /** Adapts a request body to an input stream for the HTTP client. */
-    private static final class ReaderStream extends InputStream {
-        private final BodyReader reader;
-
-        ReaderStream(BodyReader reader) {
-            this.reader = reader;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-        }
-
-        @Override
-        public int read(byte[] target, int offset, int length) throws IOException {
-            return length == 0 ? 0 : reader.read(ByteBuffer.wrap(target, offset, length));
         }
     }
 }

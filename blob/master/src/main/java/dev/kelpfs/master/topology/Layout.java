@@ -1,6 +1,6 @@
 package dev.kelpfs.master.topology;
 
-import dev.kelpfs.core.volumes.VolumeMap;
+import dev.kelpfs.core.VolumeMap;
 import java.util.List;
 
 /** The volumes that share a collection, replication, TTL and disk type. Guarded by the topology lock. */

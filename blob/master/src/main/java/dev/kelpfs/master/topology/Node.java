@@ -2,10 +2,9 @@ package dev.kelpfs.master.topology;
 
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.volumes.SortedVolumeMap;
+import dev.kelpfs.core.SortedVolumeMap;
 import dev.kelpfs.wire.kelp.RegisteredNode;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -78,13 +77,6 @@ final class Node {
         }
         ecShards.all().forEach(shards -> types.add(new DiskType(shards.getDiskType())));
         return types;
-    }
-
-    /** Returns the server's volume count by disk type. */
-    Map<DiskType, Long> volumesByType() {
-        Map<DiskType, Long> counts = new LinkedHashMap<>();
-        replicas.values().forEach(replica -> counts.merge(replica.key.diskType(), 1L, Long::sum));
-        return counts;
     }
 
     long remoteVolumes(DiskType type) {

@@ -4,7 +4,7 @@ import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.core.volumes.VolumeMap;
+import dev.kelpfs.core.VolumeMap;
 import dev.kelpfs.master.placement.CandidateNode;
 import dev.kelpfs.master.placement.UnavailabilityReason;
 import dev.kelpfs.wire.kelp.RegisteredShards;

@@ -1,7 +1,7 @@
 package dev.kelpfs.storage.ec;
 
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingFile;
+import dev.kelpfs.disk.ForwardingFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

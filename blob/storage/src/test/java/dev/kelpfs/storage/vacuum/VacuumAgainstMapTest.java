@@ -4,8 +4,8 @@ import static dev.kelpfs.storage.vacuum.VacuumFixtures.VACUUM;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.disk.DiskFullException;
-import dev.kelpfs.disk.faulty.DiskCall;
 import dev.kelpfs.disk.faulty.Fault;
+import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
 import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeStats;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingDisk;
+import dev.kelpfs.disk.ForwardingDisk;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.needle.CorruptRecordException;

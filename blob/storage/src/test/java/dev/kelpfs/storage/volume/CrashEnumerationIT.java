@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
-import dev.kelpfs.disk.faulty.DiskCall;
 import dev.kelpfs.disk.faulty.Fault;
 import dev.kelpfs.disk.faulty.FaultPlan;
+import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
 import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.faulty.PowerLossChoices;
 import dev.kelpfs.disk.faulty.PowerLossEnumerator;

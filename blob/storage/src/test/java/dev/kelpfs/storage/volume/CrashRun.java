@@ -3,9 +3,9 @@ package dev.kelpfs.storage.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.faulty.DiskCall;
 import dev.kelpfs.disk.faulty.Fault;
 import dev.kelpfs.disk.faulty.FaultPlan;
+import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
 import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.scrub.Scrub;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingDisk;
-import dev.kelpfs.disk.forwarding.ForwardingFile;
+import dev.kelpfs.disk.ForwardingDisk;
+import dev.kelpfs.disk.ForwardingFile;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.files.VolumeRejectedException;
 import java.io.IOException;

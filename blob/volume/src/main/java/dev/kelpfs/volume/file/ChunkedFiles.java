@@ -3,9 +3,8 @@ package dev.kelpfs.volume.file;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.content.InMemoryContent;
 import dev.kelpfs.content.gzip.Gzip;
+import dev.kelpfs.core.ChunkManifest;
 import dev.kelpfs.core.FileId;
-import dev.kelpfs.core.manifest.ChunkManifest;
-import dev.kelpfs.core.manifest.MalformedManifestException;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.volume.FindResult;
@@ -54,7 +53,7 @@ final class ChunkedFiles {
             OpenManifest manifest = new OpenManifest(share.read(json), share);
             kept = true;
             return Optional.of(manifest);
-        } catch (MalformedManifestException e) {
+        } catch (ChunkManifest.MalformedException e) {
             return Optional.empty();
         } finally {
             if (!kept) share.close();

@@ -3,7 +3,7 @@ package dev.kelpfs.volume.file;
 import dev.kelpfs.content.ContentHeaders;
 import dev.kelpfs.content.HeaderText;
 import dev.kelpfs.content.upload.UserMetadata;
-import dev.kelpfs.core.manifest.ChunkManifest;
+import dev.kelpfs.core.ChunkManifest;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import io.netty.util.AsciiString;

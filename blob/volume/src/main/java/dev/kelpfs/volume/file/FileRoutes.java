@@ -2,7 +2,7 @@ package dev.kelpfs.volume.file;
 
 import dev.kelpfs.content.InFlightLimiter;
 import dev.kelpfs.content.RangeResponses;
-import dev.kelpfs.content.RangeRules;
+import dev.kelpfs.content.RangeResponses.RangeRules;
 import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.HttpException;

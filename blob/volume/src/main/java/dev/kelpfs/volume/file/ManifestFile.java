@@ -1,7 +1,7 @@
 package dev.kelpfs.volume.file;
 
 import dev.kelpfs.content.ContentSource;
-import dev.kelpfs.core.manifest.ChunkManifest;
+import dev.kelpfs.core.ChunkManifest;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.volume.manifest.ManifestPath;

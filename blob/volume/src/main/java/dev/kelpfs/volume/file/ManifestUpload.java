@@ -1,8 +1,8 @@
 package dev.kelpfs.volume.file;
 
 import dev.kelpfs.content.gzip.Gzip;
+import dev.kelpfs.core.ChunkManifest;
 import dev.kelpfs.core.FileId;
-import dev.kelpfs.core.manifest.ChunkManifest;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.volume.manifest.ManifestMemory;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.kelpfs.volume.file;
 
 import dev.kelpfs.content.JsonResponses;
+import dev.kelpfs.core.ChunkManifest;
 import dev.kelpfs.core.Cookie;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.core.json.JsonObject;
-import dev.kelpfs.core.manifest.ChunkManifest;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;

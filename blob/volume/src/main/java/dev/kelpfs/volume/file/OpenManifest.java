@@ -1,6 +1,6 @@
 package dev.kelpfs.volume.file;
 
-import dev.kelpfs.core.manifest.ChunkManifest;
+import dev.kelpfs.core.ChunkManifest;
 import dev.kelpfs.volume.manifest.ManifestMemory;
 
 /** An in-memory manifest. Closing it releases its manifest memory reservation. */

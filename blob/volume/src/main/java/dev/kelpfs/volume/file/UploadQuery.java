@@ -1,7 +1,7 @@
 package dev.kelpfs.volume.file;
 
 import dev.kelpfs.content.BooleanParameter;
-import dev.kelpfs.content.upload.MediaTypeRule;
+import dev.kelpfs.content.upload.UploadParser.MediaTypeRule;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.KnownParameters;

@@ -1,7 +1,7 @@
 package dev.kelpfs.volume.grpc;
 
-import dev.kelpfs.rpc.ClientDisconnectedException;
 import dev.kelpfs.rpc.ErrorCode;
+import dev.kelpfs.rpc.StreamingResponse.ClientDisconnectedException;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;

@@ -1,8 +1,7 @@
 package dev.kelpfs.volume.manifest;
 
-import dev.kelpfs.core.manifest.ChunkManifest;
-import dev.kelpfs.core.manifest.ManifestReader;
-import dev.kelpfs.core.manifest.ManifestTooLargeException;
+import dev.kelpfs.core.ChunkManifest;
+import dev.kelpfs.core.ManifestReader;
 import dev.kelpfs.http.HttpException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,13 +34,13 @@ public final class ManifestMemory {
         /**
          * Reads a manifest and reserves its memory. Keep this reservation open while the manifest is in use.
          *
-         * @throws dev.kelpfs.core.manifest.MalformedManifestException if the input is not a manifest
+         * @throws dev.kelpfs.core.ChunkManifest.MalformedException if the input is not a manifest
          * @throws HttpException 500 if the manifest is too large, 503 if other manifests have exhausted the memory
          */
         public ChunkManifest read(InputStream json) throws IOException {
             try {
                 return ManifestReader.read(json, this::reserve);
-            } catch (ManifestTooLargeException e) {
+            } catch (ChunkManifest.TooLargeException e) {
                 throw new HttpException(500, String.valueOf(e.getMessage()));
             }
         }

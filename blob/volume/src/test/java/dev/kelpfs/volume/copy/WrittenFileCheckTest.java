@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.forwarding.ForwardingFile;
+import dev.kelpfs.disk.ForwardingFile;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.testkit.Seed;
 import java.io.IOException;

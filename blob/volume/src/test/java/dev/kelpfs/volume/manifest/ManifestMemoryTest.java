@@ -3,8 +3,8 @@ package dev.kelpfs.volume.manifest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kelpfs.core.manifest.ChunkManifest;
-import dev.kelpfs.core.manifest.ChunkManifest.Chunk;
+import dev.kelpfs.core.ChunkManifest;
+import dev.kelpfs.core.ChunkManifest.Chunk;
 import dev.kelpfs.http.HttpException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -12,7 +12,7 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.client.PeerClient;
-import dev.kelpfs.http.client.PeerException;
+import dev.kelpfs.http.client.PeerClient.PeerException;
 import dev.kelpfs.http.client.PeerFailure;
 import dev.kelpfs.http.client.PeerRequest;
 import dev.kelpfs.http.client.PeerResponse;

@@ -3,7 +3,7 @@ package dev.kelpfs.filer.http;
 import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.chunks.ChunkReader;
 import dev.kelpfs.content.RangeResponses;
-import dev.kelpfs.content.RangeRules;
+import dev.kelpfs.content.RangeResponses.RangeRules;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.data.FileWriter;

@@ -9,7 +9,7 @@ import dev.kelpfs.client.UnresponsiveServers;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.client.PeerClient;
-import dev.kelpfs.http.client.PeerException;
+import dev.kelpfs.http.client.PeerClient.PeerException;
 import dev.kelpfs.http.client.PeerFailure;
 import dev.kelpfs.http.client.PeerOutcome;
 import dev.kelpfs.http.client.PeerRequest;

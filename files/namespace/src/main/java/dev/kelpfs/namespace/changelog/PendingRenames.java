@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -89,14 +88,6 @@ public final class PendingRenames {
         }
         moves.values().remove(Move.of(move, false));
         return OptionalLong.empty();
-    }
-
-    /** Returns the current path of an entry that was below the old path of a pending rename. */
-    public Optional<EntryPath> currentPathOf(EntryPath path) {
-        return moves.values().stream()
-                .filter(move -> path.isBelow(move.from))
-                .map(move -> path.moved(move.from, move.to))
-                .findFirst();
     }
 
     /** Registers a rename before its commit, so that no reader sees a renamed directory that is not tracked here. */

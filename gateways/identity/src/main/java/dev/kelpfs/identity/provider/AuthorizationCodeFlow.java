@@ -137,7 +137,7 @@ public final class AuthorizationCodeFlow {
             Map<String, Object> json = JSONObjectUtils.parse(response.body());
             if (response.status() != 200) {
                 throw new TokenException(
-                        TokenProblem.INVALID,
+                        TokenException.Problem.INVALID,
                         "the provider rejected the request: " + json.get("error")
                                 + Optional.ofNullable(json.get("error_description"))
                                         .map(reason -> " (" + reason + ")")
@@ -168,6 +168,6 @@ public final class AuthorizationCodeFlow {
     }
 
     private static TokenException invalid(String reason) {
-        return new TokenException(TokenProblem.INVALID, "invalid token: " + reason);
+        return new TokenException(TokenException.Problem.INVALID, "invalid token: " + reason);
     }
 }

@@ -61,7 +61,7 @@ final class ProviderKeys {
         }
         if (found.keys.isEmpty()) {
             throw new TokenException(
-                    TokenProblem.NO_KEYS,
+                    TokenException.Problem.NO_KEYS,
                     "the keys of " + provider.issuer() + " are currently unavailable; see the server log");
         }
         return matching(found, keyId);

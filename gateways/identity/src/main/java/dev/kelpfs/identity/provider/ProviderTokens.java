@@ -92,7 +92,7 @@ public final class ProviderTokens {
     }
 
     private static TokenException invalid(String reason) {
-        return new TokenException(TokenProblem.INVALID, "invalid token: " + reason);
+        return new TokenException(TokenException.Problem.INVALID, "invalid token: " + reason);
     }
 
     private boolean isSigned(SignedJWT signed, IdentityProvider provider) throws TokenException {
@@ -123,7 +123,7 @@ public final class ProviderTokens {
         Date expires = claims.getExpirationTime();
         if (expires == null) throw invalid("it has no expiration time");
         if (!now.isBefore(expires.toInstant().plus(CLOCK_SKEW))) {
-            throw new TokenException(TokenProblem.EXPIRED, "the token expired at " + expires.toInstant());
+            throw new TokenException(TokenException.Problem.EXPIRED, "the token expired at " + expires.toInstant());
         }
         Date notBefore = claims.getNotBeforeTime();
         if (notBefore != null && now.isBefore(notBefore.toInstant().minus(CLOCK_SKEW)))

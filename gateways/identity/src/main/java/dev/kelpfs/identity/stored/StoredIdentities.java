@@ -11,8 +11,6 @@ import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.StoredIam;
 import dev.kelpfs.identity.protocol.IamError;
-import dev.kelpfs.identity.session.SessionIdentity;
-import dev.kelpfs.identity.session.SessionToken;
 import dev.kelpfs.wire.iam.Credential;
 import dev.kelpfs.wire.iam.Identity;
 import dev.kelpfs.wire.iam.ServiceAccount;

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.s3.accesslog.LogDelivery.LogSource;
 import dev.kelpfs.s3.bucket.BucketConfiguration;
 import dev.kelpfs.s3.encryption.Encryption;
 import dev.kelpfs.s3.monitoring.AccessRecord;

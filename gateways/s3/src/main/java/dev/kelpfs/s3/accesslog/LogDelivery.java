@@ -18,6 +18,7 @@ import io.netty.handler.codec.http.EmptyHttpHeaders;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.time.LocalDate;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -121,4 +122,15 @@ final class LogDelivery {
                 () -> all,
                 current -> {});
     }
+
+    /**
+     * The grouping key for access log records; all records in a log object share it.
+     *
+     * @param bucket the bucket that was accessed
+     * @param owner the ID of the account that owns the bucket
+     * @param region the bucket's region
+     * @param target the {@link LogTarget} document
+     * @param day the UTC date of the requests
+     */
+    record LogSource(String bucket, String owner, String region, ByteString target, LocalDate day) {}
 }

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.accesslog;
 
+import dev.kelpfs.s3.accesslog.LogDelivery.LogSource;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.XmlElement;
 import dev.kelpfs.s3.protocol.XmlWriter;

@@ -24,7 +24,7 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
 
     /** Returns an ACL that grants full control to the owner and nothing to anyone else. */
     public static AccessControlList ofOwner(String owner) {
-        return new AccessControlList(owner, List.of(new AclGrant(owner, AclPermission.FULL_CONTROL)));
+        return new AccessControlList(owner, List.of(new AclGrant(owner, AclGrant.Permission.FULL_CONTROL)));
     }
 
     /** Parses the attribute, ignoring unknown grants. An empty attribute yields an owner-only ACL. */
@@ -40,7 +40,7 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
         for (JsonNode each : list) {
             String uri = each.path("Grantee").path("URI").stringValue("");
             String name = uri.isEmpty() ? each.path("Grantee").path("ID").stringValue("") : uri;
-            for (AclPermission permission : AclPermission.values()) {
+            for (AclGrant.Permission permission : AclGrant.Permission.values()) {
                 if (permission.name().equals(each.path("Permission").stringValue("")))
                     grants.add(new AclGrant(name, permission));
             }
@@ -57,7 +57,7 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
     public boolean allowsLogDelivery() {
         return grants.stream()
                 .anyMatch(grant -> grant.grantee().equals(AclGrant.LOG_DELIVERY)
-                        && grant.permission().includes(AclPermission.WRITE));
+                        && grant.permission().includes(AclGrant.Permission.WRITE));
     }
 
     /** Returns the ACL as an attribute value. */
@@ -81,7 +81,7 @@ public record AccessControlList(String owner, List<AclGrant> grants) {
      *
      * @param isAnonymous whether the request is unsigned
      */
-    public boolean allows(AclPermission requested, Account caller, boolean isAnonymous) {
+    public boolean allows(AclGrant.Permission requested, Account caller, boolean isAnonymous) {
         return grants.stream()
                 .anyMatch(grant -> !grant.grantee().equals(owner)
                         && grant.permission().includes(requested)

@@ -7,7 +7,7 @@ import dev.kelpfs.identity.Identity.Account;
  *
  * @param grantee an account ID or a group URI
  */
-public record AclGrant(String grantee, AclPermission permission) {
+public record AclGrant(String grantee, Permission permission) {
     static final String ALL_USERS = "http://acs.amazonaws.com/groups/global/AllUsers";
     static final String AUTHENTICATED_USERS = "http://acs.amazonaws.com/groups/global/AuthenticatedUsers";
     static final String LOG_DELIVERY = "http://acs.amazonaws.com/groups/s3/LogDelivery";
@@ -29,5 +29,18 @@ public record AclGrant(String grantee, AclPermission permission) {
     boolean appliesTo(Account caller, boolean isAnonymous) {
         if (grantee.equals(ALL_USERS)) return true;
         return !isAnonymous && (grantee.equals(AUTHENTICATED_USERS) || grantee.equals(caller.id()));
+    }
+
+    /** The permission in a grant, named as in S3. */
+    public enum Permission {
+        FULL_CONTROL,
+        READ,
+        WRITE,
+        READ_ACP,
+        WRITE_ACP;
+
+        boolean includes(Permission requested) {
+            return this == requested || this == FULL_CONTROL;
+        }
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Supplier;
 public final class AclRequests {
     private static final int MAX_GRANTS = 100;
     private static final String XSI_TYPE = "xmlns:xsi=\"http://www.w3.org/2001/XMLSchema-instance\" xsi:type=\"%s\"";
-    private static final Map<String, AclPermission> HEADERS = headers();
+    private static final Map<String, AclGrant.Permission> HEADERS = headers();
 
     private final Supplier<Identities> identities;
 
@@ -27,13 +27,13 @@ public final class AclRequests {
         this.identities = identities;
     }
 
-    private static Map<String, AclPermission> headers() {
-        Map<String, AclPermission> headers = new LinkedHashMap<>();
-        headers.put("x-amz-grant-full-control", AclPermission.FULL_CONTROL);
-        headers.put("x-amz-grant-read", AclPermission.READ);
-        headers.put("x-amz-grant-write", AclPermission.WRITE);
-        headers.put("x-amz-grant-read-acp", AclPermission.READ_ACP);
-        headers.put("x-amz-grant-write-acp", AclPermission.WRITE_ACP);
+    private static Map<String, AclGrant.Permission> headers() {
+        Map<String, AclGrant.Permission> headers = new LinkedHashMap<>();
+        headers.put("x-amz-grant-full-control", AclGrant.Permission.FULL_CONTROL);
+        headers.put("x-amz-grant-read", AclGrant.Permission.READ);
+        headers.put("x-amz-grant-write", AclGrant.Permission.WRITE);
+        headers.put("x-amz-grant-read-acp", AclGrant.Permission.READ_ACP);
+        headers.put("x-amz-grant-write-acp", AclGrant.Permission.WRITE_ACP);
         return headers;
     }
 
@@ -63,21 +63,22 @@ public final class AclRequests {
     }
 
     private static AccessControlList canned(String name, String owner, String bucketOwner) {
-        List<AclGrant> grants = new ArrayList<>(List.of(new AclGrant(owner, AclPermission.FULL_CONTROL)));
+        List<AclGrant> grants = new ArrayList<>(List.of(new AclGrant(owner, AclGrant.Permission.FULL_CONTROL)));
         switch (name) {
             case "private" -> {}
-            case "public-read" -> grants.add(new AclGrant(AclGrant.ALL_USERS, AclPermission.READ));
+            case "public-read" -> grants.add(new AclGrant(AclGrant.ALL_USERS, AclGrant.Permission.READ));
             case "public-read-write" -> {
-                grants.add(new AclGrant(AclGrant.ALL_USERS, AclPermission.READ));
-                grants.add(new AclGrant(AclGrant.ALL_USERS, AclPermission.WRITE));
+                grants.add(new AclGrant(AclGrant.ALL_USERS, AclGrant.Permission.READ));
+                grants.add(new AclGrant(AclGrant.ALL_USERS, AclGrant.Permission.WRITE));
             }
-            case "authenticated-read" -> grants.add(new AclGrant(AclGrant.AUTHENTICATED_USERS, AclPermission.READ));
-            case "bucket-owner-read" -> addForBucketOwner(grants, owner, bucketOwner, AclPermission.READ);
+            case "authenticated-read" ->
+                grants.add(new AclGrant(AclGrant.AUTHENTICATED_USERS, AclGrant.Permission.READ));
+            case "bucket-owner-read" -> addForBucketOwner(grants, owner, bucketOwner, AclGrant.Permission.READ);
             case "bucket-owner-full-control" ->
-                addForBucketOwner(grants, owner, bucketOwner, AclPermission.FULL_CONTROL);
+                addForBucketOwner(grants, owner, bucketOwner, AclGrant.Permission.FULL_CONTROL);
             case "log-delivery-write" -> {
-                grants.add(new AclGrant(AclGrant.LOG_DELIVERY, AclPermission.WRITE));
-                grants.add(new AclGrant(AclGrant.LOG_DELIVERY, AclPermission.READ_ACP));
+                grants.add(new AclGrant(AclGrant.LOG_DELIVERY, AclGrant.Permission.WRITE));
+                grants.add(new AclGrant(AclGrant.LOG_DELIVERY, AclGrant.Permission.READ_ACP));
             }
             case "aws-exec-read" ->
                 throw S3Error.NOT_IMPLEMENTED.failure("aws-exec-read is specific to Amazon EC2 and is not supported");
@@ -87,7 +88,7 @@ public final class AclRequests {
     }
 
     private static void addForBucketOwner(
-            List<AclGrant> grants, String owner, String bucketOwner, AclPermission permission) {
+            List<AclGrant> grants, String owner, String bucketOwner, AclGrant.Permission permission) {
         if (!owner.equals(bucketOwner)) grants.add(new AclGrant(bucketOwner, permission));
     }
 
@@ -141,7 +142,7 @@ public final class AclRequests {
                     : grantee.child("EmailAddress").isPresent()
                             ? ofEmail(grantee.text("EmailAddress"))
                             : requireAccount(grantee.text("ID"));
-            AclPermission permission = Arrays.stream(AclPermission.values())
+            AclGrant.Permission permission = Arrays.stream(AclGrant.Permission.values())
                     .filter(each -> each.name().equals(grant.text("Permission")))
                     .findFirst()
                     .orElseThrow(S3Error.MALFORMED_XML::failure);

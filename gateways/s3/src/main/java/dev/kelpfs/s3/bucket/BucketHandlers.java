@@ -35,9 +35,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Handlers for bucket operations. Thread-safe. */
 public final class BucketHandlers {
+    private static final Pattern ALLOWED = Pattern.compile("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]");
+    private static final Pattern RESERVED = Pattern.compile(".*[.-]\\..*|.*\\.-.*|[0-9]+(\\.[0-9]+){3}"
+            + "|xn--.*|sthree-.*|amzn-s3-demo-.*|.*-s3alias|.*--ol-s3|.*\\.mrap|.*--x-s3|.*--table-s3");
     /** The attribute that holds the name of the identity that created the bucket. */
     public static final String CREATOR = "s3-identity-id";
 
@@ -96,7 +100,7 @@ public final class BucketHandlers {
     }
 
     private static void requireName(String bucket) {
-        if (BucketNames.isValid(bucket)) return;
+        if (isValidName(bucket)) return;
         throw S3Error.INVALID_BUCKET_NAME.failure("\"" + bucket
                 + "\" is not a valid bucket name: use 3 to 63 lowercase letters, digits, dots and hyphens, and avoid"
                 + " reserved patterns");
@@ -246,5 +250,10 @@ public final class BucketHandlers {
                                         "arn:aws:s3:::" + entry.getName(),
                                         key -> List.of()))
                                 == Decision.ALLOW);
+    }
+
+    /** Returns whether a new bucket name follows the AWS naming rules. */
+    static boolean isValidName(String name) {
+        return ALLOWED.matcher(name).matches() && !RESERVED.matcher(name).matches();
     }
 }

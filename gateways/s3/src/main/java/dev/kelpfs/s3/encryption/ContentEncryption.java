@@ -6,6 +6,7 @@ import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.s3.encryption.Encryption.ObjectKey;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SSEType;
 import java.io.IOException;

@@ -67,4 +67,10 @@ final class DecryptingStream extends InputStream {
     public void close() throws IOException {
         encrypted.close();
     }
+
+    /** Looks up the key for each segment of an object. Most objects use a single key. */
+    @FunctionalInterface
+    interface SegmentKeys {
+        byte[] of(Segment segment) throws IOException;
+    }
 }

@@ -6,6 +6,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.RangeSource;
 import dev.kelpfs.filesystem.StoredContent;
+import dev.kelpfs.s3.encryption.DecryptingStream.SegmentKeys;
 import dev.kelpfs.s3.kms.KeyManagement;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.wire.filer.Entry;
@@ -271,4 +272,12 @@ public final class Encryption {
             return new DecryptingStream(StoredContent.open(files, object, from, count), segmentKeys, segments, from);
         };
     }
+
+    /**
+     * The key of one object or upload.
+     *
+     * @param bytes the 32-byte key
+     * @param sealed the wrapped key as the server stores it, or the digest of a customer key
+     */
+    record ObjectKey(byte[] bytes, KeyRecord sealed) {}
 }

@@ -2,8 +2,9 @@ package dev.kelpfs.s3.encryption;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.s3.kms.DataKey;
+import dev.kelpfs.s3.encryption.Encryption.ObjectKey;
 import dev.kelpfs.s3.kms.KeyManagement;
+import dev.kelpfs.s3.kms.KeyManagement.DataKey;
 import dev.kelpfs.s3.protocol.S3Error;
 import java.security.GeneralSecurityException;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.StoredContent;
+import dev.kelpfs.s3.encryption.Encryption.ObjectKey;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.filesystem.MemoryReads;
+import dev.kelpfs.s3.kms.KmsConnection.Deadline;
 import dev.kelpfs.s3.kms.KmsConnection.Response;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.S3Exception;
@@ -269,5 +270,19 @@ public final class KeyManagement implements AutoCloseable {
     public void close() {
         renewal.close();
         connection.close();
+    }
+
+    /**
+     * A key that wraps object keys.
+     *
+     * @param bytes the 32-byte plaintext key, held only in memory
+     * @param wrapped the encrypted form that is stored
+     */
+    public record DataKey(byte[] bytes, WrappedKey wrapped) {
+        /** Omits the key to keep it out of logs. */
+        @Override
+        public String toString() {
+            return "DataKey[" + wrapped + "]";
+        }
     }
 }

@@ -2,6 +2,7 @@ package dev.kelpfs.s3.kms;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.core.tls.HttpCalls;
@@ -15,6 +16,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
+import java.time.Duration;
 import java.util.stream.Collectors;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
@@ -124,5 +126,23 @@ final class KmsConnection implements AutoCloseable {
     @Override
     public void close() {
         client.shutdownNow();
+    }
+
+    /** The deadline shared by all KMS calls of one request. Immutable. */
+    record Deadline(Ticker ticker, long endNanos) {
+        static Deadline in(Ticker ticker, Duration time) {
+            return new Deadline(ticker, ticker.nanos() + time.toNanos());
+        }
+
+        /**
+         * Returns the remaining time, which is always positive.
+         *
+         * @throws HttpTimeoutException if the deadline has passed
+         */
+        Duration remaining() throws HttpTimeoutException {
+            long nanos = endNanos - ticker.nanos();
+            if (nanos <= 0) throw new HttpTimeoutException("timed out");
+            return Duration.ofNanos(nanos);
+        }
     }
 }

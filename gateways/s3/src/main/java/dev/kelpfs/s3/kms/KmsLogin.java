@@ -2,6 +2,7 @@ package dev.kelpfs.s3.kms;
 
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.json.JsonObject;
+import dev.kelpfs.s3.kms.KmsConnection.Deadline;
 import dev.kelpfs.s3.kms.KmsConnection.Response;
 import dev.kelpfs.s3.kms.KmsSettings.Credentials;
 import dev.kelpfs.s3.protocol.S3Error;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.content.Preconditions;
 import dev.kelpfs.content.RangeResponses;
-import dev.kelpfs.content.RangeRules;
+import dev.kelpfs.content.RangeResponses.RangeRules;
 import dev.kelpfs.content.ResponseOptions;
 import dev.kelpfs.filesystem.RangeSource;
 import dev.kelpfs.filesystem.StoredContent;

@@ -2,6 +2,7 @@ package dev.kelpfs.s3.object;
 
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.EntryLookup;
+import dev.kelpfs.s3.object.ObjectTree.VersionVisitor;
 import dev.kelpfs.s3.version.VersionFolder;
 import dev.kelpfs.s3.version.VersionId;
 import dev.kelpfs.wire.filer.Entry;

@@ -9,7 +9,7 @@ import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
-import dev.kelpfs.s3.acl.AclPermission;
+import dev.kelpfs.s3.acl.AclGrant;
 import dev.kelpfs.s3.acl.AclRules;
 import dev.kelpfs.s3.acl.ObjectOwnership;
 import dev.kelpfs.s3.acl.PublicAccessBlock.Setting;
@@ -351,9 +351,9 @@ public final class Authorizer {
     private boolean isGranted(
             S3Operation operation, Entry bucket, String key, String version, Identity caller, boolean isAnonymous)
             throws IOException {
-        Optional<AclPermission> bucketResult = switch (operation) {
+        Optional<AclGrant.Permission> bucketResult = switch (operation) {
             case LIST_OBJECTS, LIST_OBJECTS_V2, LIST_OBJECT_VERSIONS, HEAD_BUCKET, LIST_MULTIPART_UPLOADS ->
-                Optional.of(AclPermission.READ);
+                Optional.of(AclGrant.Permission.READ);
             case PUT_OBJECT,
                     POST_OBJECT,
                     COPY_OBJECT,
@@ -365,9 +365,9 @@ public final class Authorizer {
                     ABORT_MULTIPART_UPLOAD,
                     LIST_PARTS,
                     UPLOAD_ACL,
-                    UPLOAD_TAGS -> Optional.of(AclPermission.WRITE);
-            case GET_BUCKET_ACL -> Optional.of(AclPermission.READ_ACP);
-            case PUT_BUCKET_ACL -> Optional.of(AclPermission.WRITE_ACP);
+                    UPLOAD_TAGS -> Optional.of(AclGrant.Permission.WRITE);
+            case GET_BUCKET_ACL -> Optional.of(AclGrant.Permission.READ_ACP);
+            case PUT_BUCKET_ACL -> Optional.of(AclGrant.Permission.WRITE_ACP);
             default -> Optional.empty();
         };
         AclRules rules = ObjectAttributes.rules(bucket);
@@ -375,10 +375,10 @@ public final class Authorizer {
             return rules.effective(ObjectAttributes.acl(bucket))
                     .allows(bucketResult.get(), caller.account(), isAnonymous);
         }
-        Optional<AclPermission> objectPermission = switch (operation) {
-            case GET_OBJECT -> Optional.of(AclPermission.READ);
-            case GET_OBJECT_ACL -> Optional.of(AclPermission.READ_ACP);
-            case PUT_OBJECT_ACL -> Optional.of(AclPermission.WRITE_ACP);
+        Optional<AclGrant.Permission> objectPermission = switch (operation) {
+            case GET_OBJECT -> Optional.of(AclGrant.Permission.READ);
+            case GET_OBJECT_ACL -> Optional.of(AclGrant.Permission.READ_ACP);
+            case PUT_OBJECT_ACL -> Optional.of(AclGrant.Permission.WRITE_ACP);
             default -> Optional.empty();
         };
         if (objectPermission.isEmpty()) return false;

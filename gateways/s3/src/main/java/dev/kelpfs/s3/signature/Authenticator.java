@@ -277,4 +277,43 @@ public final class Authenticator {
             }
         };
     }
+
+    /**
+     * The authenticated sender of a request.
+     *
+     * @param identity empty for an unsigned request
+     * @param payload the body's encoding and signing mode
+     */
+    public record Sender(Optional<Identity> identity, Payload payload) {}
+
+    /**
+     * The authenticated sender of a call to a non-S3 service.
+     *
+     * @param service the service named in the signature; empty for an unsigned call
+     * @param identity empty for an unsigned call
+     * @param accessKeyId empty for an unsigned call
+     * @param sessionToken empty if there is none
+     */
+    public record ServiceSender(String service, Optional<Identity> identity, String accessKeyId, String sessionToken) {}
+
+    /** Looks up the owners of access keys. Thread-safe. */
+    public interface KeyHolders {
+        /**
+         * Returns the owner of an access key.
+         *
+         * @param sessionToken empty for a user's key
+         * @throws dev.kelpfs.s3.protocol.S3Exception InvalidAccessKeyId, InvalidToken or ExpiredToken
+         */
+        KeyHolder find(String accessKeyId, String sessionToken);
+
+        /** Records that a request was signed with this key. */
+        void recordUse(KeyHolder holder);
+
+        /**
+         * Returns whether this gateway currently knows an access key.
+         *
+         * @param sessionToken empty for a user's key
+         */
+        boolean isKnown(String accessKeyId, String sessionToken);
+    }
 }

@@ -3,6 +3,7 @@ package dev.kelpfs.s3.signature;
 import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.s3.protocol.S3Error;
+import dev.kelpfs.s3.signature.Authenticator.KeyHolders;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 

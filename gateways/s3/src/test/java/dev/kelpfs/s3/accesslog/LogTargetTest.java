@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.s3.accesslog.LogDelivery.LogSource;
 import dev.kelpfs.s3.protocol.S3Exception;
 import java.time.Instant;
 import java.time.LocalDate;

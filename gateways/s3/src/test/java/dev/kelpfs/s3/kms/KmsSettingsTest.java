@@ -8,6 +8,7 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.TextFileReader;
+import dev.kelpfs.s3.kms.KeyManagement.DataKey;
 import dev.kelpfs.s3.protocol.S3Exception;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -60,7 +60,7 @@ final class AmqpConnection implements BrokerConnection {
         } catch (IOException e) {
             throw e.getCause() instanceof ShutdownSignalException rejected
                     ? failure(rejected)
-                    : new IOException(Reason.of(e), e);
+                    : new IOException(BrokerConnection.reasonOf(e), e);
         }
     }
 
@@ -108,7 +108,7 @@ final class AmqpConnection implements BrokerConnection {
                         "the broker closed the channel: " + reason.getReplyCode() + " " + reason.getReplyText();
                     case AMQP.Connection.Close reason ->
                         "the broker closed the connection: " + reason.getReplyCode() + " " + reason.getReplyText();
-                    case null, default -> "lost the connection to the broker: " + Reason.of(closed);
+                    case null, default -> "lost the connection to the broker: " + BrokerConnection.reasonOf(closed);
                 },
                 closed);
     }

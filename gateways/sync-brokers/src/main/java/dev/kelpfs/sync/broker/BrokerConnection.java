@@ -17,4 +17,13 @@ interface BrokerConnection extends AutoCloseable {
     /** Closes the connection within a few seconds. In-flight sends fail. */
     @Override
     void close();
+
+    /** Returns the message of the innermost cause, which is usually the most informative. */
+    static String reasonOf(Throwable failure) {
+        String message = failure.toString();
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (cause.getMessage() != null) message = cause.getMessage();
+        }
+        return message;
+    }
 }

@@ -36,7 +36,7 @@ final class NatsConnection implements BrokerConnection {
 
         @Override
         public void exceptionOccurred(Connection connection, Exception failure) {
-            last = Reason.of(failure);
+            last = BrokerConnection.reasonOf(failure);
         }
     }
 

@@ -7,7 +7,7 @@ import dev.kelpfs.sync.cluster.ClusterSync.Side;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.ChangeTarget;
-import dev.kelpfs.sync.follow.NotYetException;
+import dev.kelpfs.sync.follow.ChangeTarget.NotYetException;
 import dev.kelpfs.sync.follow.Scope;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;

@@ -10,7 +10,7 @@ import dev.kelpfs.sync.cluster.ChunkReplicator.CopyResult;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.ChangeTarget;
-import dev.kelpfs.sync.follow.NotYetException;
+import dev.kelpfs.sync.follow.ChangeTarget.NotYetException;
 import dev.kelpfs.wire.filer.AtomicRenameEntryRequest;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;

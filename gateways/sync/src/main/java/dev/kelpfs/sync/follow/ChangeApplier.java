@@ -8,6 +8,8 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.ChangeOrder.Kind;
 import dev.kelpfs.sync.follow.ChangeOrder.Step;
+import dev.kelpfs.sync.follow.ChangeTarget.NotYetException;
+import dev.kelpfs.sync.follow.FollowerStatus.FailedPath;
 import dev.kelpfs.wire.kelp.FailedChanges.Item;
 import java.io.IOException;
 import java.time.Duration;

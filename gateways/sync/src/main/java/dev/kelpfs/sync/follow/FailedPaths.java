@@ -3,6 +3,7 @@ package dev.kelpfs.sync.follow;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.core.Backoff;
+import dev.kelpfs.sync.follow.FollowerStatus.FailedPath;
 import dev.kelpfs.wire.kelp.FailedChanges;
 import dev.kelpfs.wire.kelp.FailedChanges.Item;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package dev.kelpfs.sync.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.sync.follow.FollowerStatus.FailedPath;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 

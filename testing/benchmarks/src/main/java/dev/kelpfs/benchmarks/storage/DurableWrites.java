@@ -1,8 +1,8 @@
 package dev.kelpfs.benchmarks.storage;
 
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.disk.forwarding.ForwardingDisk;
-import dev.kelpfs.disk.forwarding.ForwardingFile;
+import dev.kelpfs.disk.ForwardingDisk;
+import dev.kelpfs.disk.ForwardingFile;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.storage.volume.AppendResult;
 import dev.kelpfs.storage.volume.Durability;

@@ -17,7 +17,6 @@ import dev.kelpfs.identity.provider.AuthorizationCodeFlow.Login;
 import dev.kelpfs.identity.provider.LoginAttempt;
 import dev.kelpfs.identity.provider.ProviderTokens.Claims;
 import dev.kelpfs.identity.provider.TokenException;
-import dev.kelpfs.identity.provider.TokenProblem;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import java.io.IOException;
 import java.net.URI;
@@ -98,7 +97,7 @@ public final class ProviderLogins implements LoginRenewal {
         try {
             return Optional.of(grant(provider.get(), flow.renew(provider.get().client(), renewal), request));
         } catch (TokenException e) {
-            if (e.problem() == TokenProblem.NO_KEYS) throw new IOException(e.getMessage(), e);
+            if (e.problem() == TokenException.Problem.NO_KEYS) throw new IOException(e.getMessage(), e);
             LOG.info("ending session because {} rejected its renewal: {}", loginMethod, e.getMessage());
             return Optional.empty();
         } catch (IamException e) {
