@@ -56,6 +56,7 @@
     <module>gateways/sync-kafka</module>
     <module>gateways/sync-brokers</module>
     <module>gateways/hadoop</module>
+    <module>tools/admin</module>
     <module>tools/shell</module>
     <module>tools/console</module>
     <module>tools/cli</module>
@@ -255,6 +256,7 @@
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync-kafka</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync-brokers</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-admin</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-shell</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-cli</artifactId><version>${project.version}</version></dependency>

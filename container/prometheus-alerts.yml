@@ -16,6 +16,20 @@ groups:
         annotations:
           summary: no master leader; writes are unavailable
           page: docs/operations.md#checking-cluster-health
+      - alert: KelpHealthCritical
+        expr: max by (check) (kelp_health_problems{severity="critical"}) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "the {{ $labels.check }} check fails; run cluster.check"
+          page: docs/operations.md#checking-cluster-health
+      - alert: KelpHealthWarning
+        expr: max by (check) (kelp_health_problems{severity="warning"}) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "the {{ $labels.check }} check fails; run cluster.check"
+          page: docs/operations.md#checking-cluster-health
       - alert: KelpCopiesMissing
         expr: sum by (collection) (SeaweedFS_master_under_replicated_volumes) > 0
         for: 30m

@@ -45,6 +45,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sftp</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-admin</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-shell</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-console</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>

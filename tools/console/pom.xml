@@ -25,7 +25,9 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-identity</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-s3</artifactId></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-shell</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-admin</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-repair</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-shell</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync</artifactId></dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

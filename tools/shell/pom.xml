@@ -23,6 +23,7 @@
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java-util</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-identity</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-admin</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-sync</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-reader</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline-terminal-ffm</artifactId></dependency>

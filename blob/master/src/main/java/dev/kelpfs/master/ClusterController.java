@@ -51,19 +51,16 @@ import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.master.watch.ClusterMembers;
 import dev.kelpfs.master.watch.LocationSubscriptions;
 import dev.kelpfs.repair.cluster.ClusterView;
-import dev.kelpfs.repair.ec.EcCluster;
+import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.ec.ReportedRatios;
-import dev.kelpfs.repair.ec.ShardRatios;
 import dev.kelpfs.repair.step.VolumeIdCollisions;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.wire.master.TopologyInfo;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ExecutorService;
 import java.util.random.RandomGenerator;
@@ -265,15 +262,15 @@ final class ClusterController implements AutoCloseable {
         this.shardRatios = new ReportedRatios(channels);
         this.repairControl = new RepairControl(log, config.get(MasterConfig.REPAIR), ticker, clock);
         this.collisions = new CollisionReports(
-                () -> ClusterView.of(topology.describeRepairable(), Set.of()),
+                () -> ClusterView.of(topology.describeSuspects(), ShardRatios.DEFAULT),
                 new VolumeIdCollisions(channels, random),
                 threads);
         this.autoRepair = new AutoRepair(
                 config.get(MasterConfig.REPAIR),
                 new AutoRepair.Cluster(
                         topology::hasAllReplicas,
-                        () -> replicaView(topology.describeRepairable()),
-                        () -> replicaView(topology.describe(VolumeFilter.ALL)),
+                        () -> ClusterView.of(topology.describeRepairable(), shardRatios),
+                        () -> ClusterView.of(topology.describe(VolumeFilter.ALL), shardRatios),
                         volume -> !registryUpdater.holders(volume).absent().isEmpty(),
                         topology::placementDoubt,
                         this::repairPauseReason),
@@ -312,18 +309,14 @@ final class ClusterController implements AutoCloseable {
                 config.get(MasterConfig.PREALLOCATES_VOLUMES) ? config.volumeSizeLimitBytes() : 0);
     }
 
-    private ClusterView replicaView(TopologyInfo described) {
-        return ClusterView.of(described, EcCluster.of(described, shardRatios).readable());
-    }
-
     /**
      * Returns the EC view of the cluster, and updates the topology with the shard ratios, which heartbeats do not
      * carry.
      *
      * @param withPlain whether to include volumes without shards
      */
-    private EcCluster ecVolumes(boolean withPlain) {
-        EcCluster cluster = EcCluster.of(
+    private ClusterView ecVolumes(boolean withPlain) {
+        ClusterView cluster = ClusterView.of(
                 withPlain ? topology.describe(VolumeFilter.ALL) : topology.describeErasureCoded(), shardRatios);
         Map<VolumeId, ShardRatio> ratios = new HashMap<>();
         cluster.ecVolumes().forEach((id, volume) -> ratios.put(id, volume.ratio()));

@@ -38,6 +38,7 @@ import dev.kelpfs.wire.kelp.ClusterHealth;
 import dev.kelpfs.wire.kelp.FailedWrite;
 import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.ForgetServerRequest;
+import dev.kelpfs.wire.kelp.HealthRequest;
 import dev.kelpfs.wire.kelp.LeaderView;
 import io.grpc.BindableService;
 import java.io.IOException;
@@ -263,21 +264,21 @@ final class MasterEndpoints {
         }
     }
 
-    private ClusterHealth health() {
+    private ClusterHealth health(HealthRequest request) {
         Optional<LeaderTerm> term = Optional.ofNullable(lifecycle.current());
-        return HealthResponse.of(
-                        leadership,
-                        term.map(leading -> leading.controller.topology),
-                        term.map(leading -> leading.controller.filerStores.list())
-                                .orElse(List.of()),
-                        term.map(leading -> leading.controller.repairControl.status())
-                                .orElse(List.of()),
-                        log.read(MasterState::repairs),
-                        masters.waitReason())
-                .toBuilder()
-                .addAllConflicts(term.map(leading -> leading.controller.collisions.current())
-                        .orElse(List.of()))
-                .build();
+        ClusterHealth.Builder health = HealthResponse.of(
+                leadership,
+                term.map(leading -> leading.controller.topology),
+                term.map(leading -> leading.controller.filerStores.list()).orElse(List.of()),
+                term.map(leading -> leading.controller.repairControl.status()).orElse(List.of()),
+                log.read(MasterState::repairs),
+                masters.waitReason())
+                .toBuilder();
+        term.ifPresent(leading -> {
+            health.addAllConflicts(leading.controller.collisions.current());
+            if (request.getWithSuspects()) health.setSuspects(leading.controller.topology.describeSuspects());
+        });
+        return health.build();
     }
 
     Routes http() {

@@ -2,13 +2,15 @@ package dev.kelpfs.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster;
-import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
-import dev.kelpfs.repair.ec.EcServer;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.ReplicatedVolume;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.ec.EncodingPlan;
 import dev.kelpfs.repair.ec.FaultTolerance;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
@@ -25,8 +27,8 @@ class EncodingPlanTest {
      * replicated, one in the second.
      */
     private static EncodingPlan plan(String replication, ShardRatio ratio, int... serversInRacks) {
-        List<EcServer> servers = new ArrayList<>();
-        List<PlainReplica> replicas = new ArrayList<>();
+        List<StorageServer> servers = new ArrayList<>();
+        List<VolumeReplica> replicas = new ArrayList<>();
         VolumeInformationMessage volume = VolumeInformationMessage.newBuilder()
                 .setId(1)
                 .setReplicaPlacement(ReplicaPlacement.parse(replication).toByte())
@@ -34,13 +36,13 @@ class EncodingPlanTest {
         for (int rack = 0; rack < serversInRacks.length; rack++) {
             for (int i = 0; i < serversInRacks[rack]; i++) {
                 ServerAddress address = new ServerAddress("10.0." + rack + "." + i, 8080, 18080);
-                servers.add(new EcServer(address, "dc", "r" + rack, 0, 100));
+                servers.add(new StorageServer(address.http(), address, "dc", "r" + rack, Map.of(), 0, 100));
                 if (i == 0
                         && replicas.size() < ReplicaPlacement.parse(replication).replicaCount())
-                    replicas.add(new PlainReplica(address, volume));
+                    replicas.add(new VolumeReplica(servers.getLast(), DiskType.HDD, volume));
             }
         }
-        return EncodingPlan.of(new EcCluster(servers, Map.of(ONE, replicas), Map.of()), ONE, ratio);
+        return EncodingPlan.of(new ClusterView(servers, List.of(ReplicatedVolume.of(replicas))), ONE, ratio);
     }
 
     @Test

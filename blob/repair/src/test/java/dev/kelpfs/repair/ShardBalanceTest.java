@@ -6,11 +6,11 @@ import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster;
-import dev.kelpfs.repair.ec.EcServer;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.ShardBalance;
 import dev.kelpfs.repair.ec.ShardPlacement;
-import dev.kelpfs.repair.ec.VolumeShards;
 import dev.kelpfs.testkit.Seed;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,10 +28,10 @@ class ShardBalanceTest {
     /** Losing one server must not cost more shards than can be rebuilt. */
     @Test
     void keepsAtMostFourShardsPerServerAcrossThreeRacks() {
-        List<EcServer> servers = new ArrayList<>();
+        List<StorageServer> servers = new ArrayList<>();
         for (int i = 0; i < 6; i++) servers.add(server(i, "dc", "r" + i / 2));
         for (int source = 0; source < 6; source++) {
-            EcCluster cluster = cluster(servers, volume(1, Map.of(servers.get(source), ALL)));
+            ClusterView cluster = cluster(servers, volume(1, Map.of(servers.get(source), ALL)));
             Map<ServerAddress, Integer> after = applyPlan(cluster).get(1);
             assertThat(after).hasSize(6);
             assertThat(after.values()).allMatch(bits -> Integer.bitCount(bits) <= 4);
@@ -40,7 +40,7 @@ class ShardBalanceTest {
 
     @Test
     void singleServerRackGetsAtMostFourShards() {
-        List<EcServer> servers = List.of(
+        List<StorageServer> servers = List.of(
                 server(0, "dc", "r0"),
                 server(1, "dc", "r0"),
                 server(2, "dc", "r1"),
@@ -53,9 +53,9 @@ class ShardBalanceTest {
 
     @Test
     void keepsDuplicateShardOnLessLoadedServer() {
-        List<EcServer> servers =
+        List<StorageServer> servers =
                 List.of(server(0, "dc", "r"), server(1, "dc", "r"), server(2, "dc", "r"), server(3, "dc", "r"));
-        EcCluster cluster = cluster(
+        ClusterView cluster = cluster(
                 servers,
                 volume(
                         1,
@@ -76,7 +76,7 @@ class ShardBalanceTest {
 
     @Test
     void removesShardsOfEarlierEncoding() {
-        List<EcServer> servers = List.of(server(0, "dc", "r"), server(1, "dc", "r"));
+        List<StorageServer> servers = List.of(server(0, "dc", "r"), server(1, "dc", "r"));
         ServerAddress old = servers.get(1).address();
         VolumeShards volume = new VolumeShards(
                 new VolumeId(1),
@@ -99,13 +99,13 @@ class ShardBalanceTest {
     void convergesInOnePlan() {
         SplittableRandom random = Seed.announced("ShardBalanceTest").random();
         for (int round = 0; round < 200; round++) {
-            List<EcServer> empty = new ArrayList<>();
+            List<StorageServer> empty = new ArrayList<>();
             int count = 4 + random.nextInt(20);
             int racks = 1 + random.nextInt(4);
             for (int i = 0; i < count; i++) empty.add(server(i, "dc" + i % racks % 2, "r" + i % racks));
             List<VolumeShards> volumes = new ArrayList<>();
             for (int id = 1; id <= 1 + random.nextInt(12); id++) {
-                Map<EcServer, Integer> shards = new HashMap<>();
+                Map<StorageServer, Integer> shards = new HashMap<>();
                 for (int shard = 0; shard < 14; shard++) {
                     for (int copies = random.nextInt(10) == 0 ? 2 : 1; copies > 0; copies--) {
                         shards.merge(empty.get(random.nextInt(count)), 1 << shard, (one, more) -> one | more);
@@ -113,7 +113,7 @@ class ShardBalanceTest {
                 }
                 volumes.add(volume(id, shards));
             }
-            EcCluster cluster = cluster(empty, volumes.toArray(VolumeShards[]::new));
+            ClusterView cluster = cluster(empty, volumes.toArray(VolumeShards[]::new));
             Map<Integer, Map<ServerAddress, Integer>> after = applyPlan(cluster);
             after.forEach((id, shards) -> {
                 assertThat(shards.values().stream().mapToInt(Integer::bitCount).sum())
@@ -136,11 +136,11 @@ class ShardBalanceTest {
     /** New servers receive shards of existing volumes, even if those are already well spread. */
     @Test
     void newServersGetTheirShare() {
-        List<EcServer> servers = new ArrayList<>();
+        List<StorageServer> servers = new ArrayList<>();
         for (int i = 0; i < 20; i++) servers.add(server(i, "dc", "r"));
         List<VolumeShards> volumes = new ArrayList<>();
         for (int id = 1; id <= 10; id++) {
-            Map<EcServer, Integer> shards = new HashMap<>();
+            Map<StorageServer, Integer> shards = new HashMap<>();
             for (int shard = 0; shard < 14; shard++) shards.put(servers.get(shard), 1 << shard);
             volumes.add(volume(id, shards));
         }
@@ -154,11 +154,18 @@ class ShardBalanceTest {
                         assertThat(shards).as(server.toString()).isEqualTo(7));
     }
 
-    private static EcServer server(int number, String dataCenter, String rack) {
-        return new EcServer(new ServerAddress("10.0.0." + number, 8080, 18080), dataCenter, rack, 0, SHARD_SLOTS);
+    private static StorageServer server(int number, String dataCenter, String rack) {
+        return new StorageServer(
+                new ServerAddress("10.0.0." + number, 8080, 18080).http(),
+                new ServerAddress("10.0.0." + number, 8080, 18080),
+                dataCenter,
+                rack,
+                Map.of(),
+                0,
+                SHARD_SLOTS);
     }
 
-    private static VolumeShards volume(int id, Map<EcServer, Integer> shards) {
+    private static VolumeShards volume(int id, Map<StorageServer, Integer> shards) {
         Map<ServerAddress, Integer> locations = new HashMap<>();
         shards.forEach((server, bits) -> locations.put(server.address(), bits));
         return new VolumeShards(new VolumeId(id), CollectionName.DEFAULT, locations);
@@ -169,23 +176,29 @@ class ShardBalanceTest {
      *
      * @param servers servers without shards; the shards of the given volumes are added to their counts
      */
-    private static EcCluster cluster(List<EcServer> servers, VolumeShards... volumes) {
+    private static ClusterView cluster(List<StorageServer> servers, VolumeShards... volumes) {
         Map<VolumeId, VolumeShards> ecVolumes = new TreeMap<>();
         for (VolumeShards volume : volumes) ecVolumes.put(volume.id(), volume);
-        List<EcServer> counted = servers.stream()
+        List<StorageServer> counted = servers.stream()
                 .map(server -> {
                     int shards = ecVolumes.values().stream()
                             .mapToInt(volume -> Integer.bitCount(volume.on(server.address())))
                             .sum();
-                    return new EcServer(
-                            server.address(), server.dataCenter(), server.rack(), shards, SHARD_SLOTS - shards);
+                    return new StorageServer(
+                            server.address().http(),
+                            server.address(),
+                            server.dataCenter(),
+                            server.rack(),
+                            Map.of(),
+                            shards,
+                            SHARD_SLOTS - shards);
                 })
                 .toList();
-        return new EcCluster(counted, Map.of(), ecVolumes);
+        return new ClusterView(counted, List.of(), ecVolumes);
     }
 
     /** Returns the shards on each server, by volume, after executing the plan. */
-    private static Map<Integer, Map<ServerAddress, Integer>> applyPlan(EcCluster cluster) {
+    private static Map<Integer, Map<ServerAddress, Integer>> applyPlan(ClusterView cluster) {
         Map<Integer, Map<ServerAddress, Integer>> after = new TreeMap<>();
         cluster.ecVolumes().forEach((id, volume) -> after.put(id.bits(), new HashMap<>(volume.shards())));
         for (ShardBalance.Steps steps : ShardBalance.plan(cluster, _ -> true)) {

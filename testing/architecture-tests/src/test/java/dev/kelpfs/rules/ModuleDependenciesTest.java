@@ -134,8 +134,24 @@ class ModuleDependenciesTest {
                             "identity")),
             Map.entry("sync", Set.of("core", "wire", "disk", "client", "entry", "chunks", "filerclient", "remote")),
             Map.entry(
+                    "admin",
+                    Set.of(
+                            "core",
+                            "wire",
+                            "rpc",
+                            "disk",
+                            "storage",
+                            "repair",
+                            "volume",
+                            "entry",
+                            "chunks",
+                            "filerclient",
+                            "identity",
+                            "sync")),
+            Map.entry(
                     "shell",
                     Set.of(
+                            "admin",
                             "repair",
                             "core",
                             "flags",
@@ -164,7 +180,8 @@ class ModuleDependenciesTest {
                             "remote",
                             "identity",
                             "s3",
-                            "shell",
+                            "admin",
+                            "repair",
                             "sync")),
             Map.entry("hadoop", Set.of("core", "wire", "client", "entry", "chunks", "filerclient")),
             Map.entry(
@@ -193,6 +210,7 @@ class ModuleDependenciesTest {
                             "webdav",
                             "sftp",
                             "repair",
+                            "admin",
                             "shell",
                             "chunks",
                             "filerclient",
@@ -281,5 +299,18 @@ class ModuleDependenciesTest {
     private static String moduleOf(JavaClass type) {
         String[] parts = type.getPackageName().split("\\.");
         return parts.length > 2 && parts[0].equals("dev") && parts[1].equals("kelpfs") ? parts[2] : "";
+    }
+
+    @Test
+    void adminApiPrintsNothing() {
+        Set<String> violations = new TreeSet<>();
+        for (JavaClass type : ProductionClasses.ALL) {
+            if (!moduleOf(type).equals("admin")) continue;
+            for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+                if (dependency.getTargetClass().getName().matches("java.io.Print(Stream|Writer)"))
+                    violations.add(dependency.getDescription());
+            }
+        }
+        assertThat(violations).as("return a value, or use a Reporter").isEmpty();
     }
 }

@@ -1,5 +1,9 @@
 package dev.kelpfs.console;
 
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.admin.audit.Event;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.Members;
 import dev.kelpfs.console.bucket.BrowserUploads;
 import dev.kelpfs.console.bucket.BucketPages;
 import dev.kelpfs.console.bucket.BucketPermissions;
@@ -59,10 +63,6 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.serving.TrustedProxies;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.Sleeper;
-import dev.kelpfs.shell.client.VolumeServerRpc;
-import dev.kelpfs.shell.event.Event;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -114,7 +114,10 @@ public final class ConsoleServer {
         List<ServerAddress> known = filers;
         if (known.isEmpty()) {
             try (RpcChannels channels = new RpcChannels(environment.rpc(), tls)) {
-                known = ServerDiscovery.of(masters(config, channels, environment, START_WAIT), "filer");
+                known = Members.addresses(
+                        new MasterRpc(config.get(ConsoleConfig.MASTERS), channels, environment.ticker(), START_WAIT),
+                        "filer",
+                        "");
             }
             if (known.isEmpty())
                 throw new IOException("no filer is registered with the masters, and the console requires one;"
@@ -128,12 +131,6 @@ public final class ConsoleServer {
             remote.close();
             throw e;
         }
-    }
-
-    private static MasterRpc masters(
-            ConsoleConfig config, RpcChannels channels, ServerEnvironment environment, Duration wait) {
-        return new MasterRpc(
-                config.get(ConsoleConfig.MASTERS), channels, environment.ticker(), Sleeper.sleeping(), wait);
     }
 
     private static ConsoleServer start(ConsoleConfig config, FileTree files, ServerEnvironment environment)
@@ -159,8 +156,15 @@ public final class ConsoleServer {
             throws IOException {
         ServerEnvironment environment = server.environment();
         if (files instanceof AutoCloseable remote) server.addComponent(remote);
-        MasterRpc masters = masters(config, server.channels(), environment, MASTERS_WAIT);
-        ClusterWatch cluster = new ClusterWatch(masters, new VolumeServerRpc(server.channels()), environment);
+        Admin admin = server.addComponent(Admin.connect(
+                new Admin.Options(config.get(ConsoleConfig.MASTERS), MASTERS_WAIT, server.clientTls()),
+                KIND,
+                server.channels(),
+                environment.clock(),
+                environment.ticker(),
+                environment.random()));
+        MasterRpc masters = admin.masters();
+        ClusterWatch cluster = new ClusterWatch(masters, environment);
         EventLog events = new EventLog(files);
         cluster.onChange((before, now) -> ClusterEvents.between(before, now).forEach(events::add));
         Jobs jobs = new Jobs(
@@ -185,15 +189,13 @@ public final class ConsoleServer {
         pages.add(new ServersPage(cluster, masters).page());
         pages.add(new FlagsPage(cluster, masters, server.channels()).page());
         pages.add(new VolumesPage(cluster).page());
-        RepairPages repairs = new RepairPages(masters, () -> cluster.view().health(), cluster::changed);
+        RepairPages repairs = new RepairPages(masters, () -> cluster.view().masters(), cluster::changed);
         pages.addAll(new JobPages(jobs, repairs::section).all());
         pages.add(repairs.changes());
         ClusterBucketStats stats = new ClusterBucketStats(cluster, files);
         BucketPermissions permissions = new BucketPermissions(files);
         pages.addAll(new BucketPages(storage, stats, permissions).all());
-        pages.addAll(new SettingsPage(
-                        storage, stats, (session, command) -> jobs.runAndWait(command, session.user()), permissions)
-                .all());
+        pages.addAll(new SettingsPage(storage, stats, admin, permissions).all());
         pages.addAll(new ObjectList(storage, permissions).all());
         pages.addAll(new ObjectPages(storage, config.get(ConsoleConfig.PUBLIC_GATEWAY), permissions).all());
         pages.addAll(new BrowserUploads(storage).all());

@@ -2,6 +2,7 @@ package dev.kelpfs.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.admin.audit.ConsoleSession.Origin;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.login.BrowserName;
 import dev.kelpfs.console.login.LoginGrant;
@@ -21,7 +22,6 @@ import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.Identities.KeyHolder;
-import dev.kelpfs.shell.console.ConsoleSession.Origin;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.util.List;

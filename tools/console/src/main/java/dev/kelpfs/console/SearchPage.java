@@ -9,9 +9,10 @@ import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.user.UserPages;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.shell.topology.NodeView;
+import dev.kelpfs.repair.cluster.StorageServer;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,15 +71,13 @@ final class SearchPage {
         if (context.session().may(Permission.READ)) {
             if (RejectedRequest.isId(text))
                 hits.add(new Hit("rejected request", text, PageLinks.to("diagnostics", "target", text)));
-            cluster.view()
-                    .topology()
-                    .nodes()
-                    .map(NodeView::id)
+            cluster.view().topology().servers().stream()
+                    .map(StorageServer::id)
                     .filter(id -> id.contains(text))
                     .limit(MAX_RESULTS)
                     .forEach(id -> hits.add(new Hit("volume server", id, PageLinks.to("volumes", "server", id))));
             if (text.matches("[1-9][0-9]{0,8}")
-                    && cluster.view().topology().volumes().anyMatch(volume -> text.equals(volume.id() + ""))) {
+                    && cluster.view().topology().plain().containsKey(VolumeId.parse(text))) {
                 hits.add(new Hit("volume", text, PageLinks.to("volumes", "after", Long.parseLong(text) - 1 + "")));
             }
         }

@@ -5,7 +5,11 @@ import static dev.kelpfs.filer.cluster.ClusterBuilder.LOOPBACK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.function.UnaryOperator.identity;
 
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.health.HealthMetrics;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.filer.cluster.Cluster;
@@ -32,8 +36,6 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellContext;
-import dev.kelpfs.shell.ShellOptions;
-import dev.kelpfs.shell.client.Sleeper;
 import dev.kelpfs.shell.progress.ProgressScreen;
 import dev.kelpfs.testkit.net.PortPair;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -65,6 +67,10 @@ final class ConsoleCluster implements AutoCloseable {
     /** Metrics registries of all servers. */
     final List<PrometheusRegistry> metrics = new CopyOnWriteArrayList<>();
 
+    /** The health metrics, which {@code weed} adds to those of a master. */
+    final PrometheusRegistry health = new PrometheusRegistry();
+
+    private final RpcChannels channels;
     private final Path directory;
     final Server master;
     final LocalFiles files;
@@ -84,6 +90,10 @@ final class ConsoleCluster implements AutoCloseable {
                 .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
                 .start();
         master = cluster.master().server();
+        channels = new RpcChannels(runtime.rpc());
+        health.register(new HealthMetrics(
+                new MasterRpc(List.of(master.address()), channels, Ticker.system(), Duration.ZERO), Ticker.system()));
+        metrics.add(health);
         files = cluster.files();
         gateway = S3Server.start(new S3Config(LOOPBACK, Identities.NONE), files, environment());
         cluster.add(_ -> gateway.server(), runtime::environment);
@@ -154,14 +164,13 @@ final class ConsoleCluster implements AutoCloseable {
                 directory,
                 "10.0.0.9",
                 Ticker.system(),
-                Sleeper.sleeping(),
                 new ProgressScreen(out, () -> false, Ticker.system()),
                 random,
                 clock);
-        ShellOptions options = new ShellOptions(
+        Admin.Options options = new Admin.Options(
                 List.of(master.address()), Optional.empty(), "", Duration.ofMinutes(1), ClientTls.NONE);
         try (RpcChannels channels = new RpcChannels(runtime.rpc())) {
-            return new Shell(options, context, channels, user).run();
+            return new Shell(options, context, channels, user, () -> Configuration.of(Map.of())).run();
         }
     }
 
@@ -179,6 +188,7 @@ final class ConsoleCluster implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        channels.close();
         cluster.close();
         runtime.close();
         ports.close();

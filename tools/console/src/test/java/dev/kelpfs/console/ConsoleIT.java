@@ -22,6 +22,7 @@ import dev.kelpfs.wire.iam.Credential;
 import dev.kelpfs.wire.iam.Identity;
 import dev.kelpfs.wire.kelp.IamDetails;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -41,6 +42,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -646,7 +648,17 @@ class ConsoleIT {
                     "the server is down",
                     Await.MAX_TIMEOUT,
                     () -> browser.open("servers").body().contains("<tr class=\"down\"><th scope=\"row\">" + name));
-            assertThat(browser.open("").body()).contains("Volume server " + name + " has been down since");
+            assertThat(browser.open("").body())
+                    .contains("data-check=\"volume_servers\">Volume server " + name, "has been down since");
+            assertThat(cluster.shell("", "cluster.check")).isFalse();
+            Await.until("the overview and the metrics name the same checks", Await.MAX_TIMEOUT, () -> {
+                Set<String> shown = Pattern.compile("data-check=\"(\\w+)")
+                        .matcher(browser.open("").body())
+                        .results()
+                        .map(found -> found.group(1))
+                        .collect(Collectors.toSet());
+                return shown.equals(failedChecks()) && shown.equals(Set.of("volume_servers", "replication"));
+            });
             assertThat(browser.open("events").body()).contains("volume server " + name + " is down");
             Await.until(
                     "no server can take the second replica",
@@ -665,14 +677,14 @@ class ConsoleIT {
                             "(cluster.repairs -pause)",
                             ">Resume repairs<");
             assertThat(browser.open("").body())
-                    .contains("Repairs were paused at", "by admin, so missing replicas are not being recreated")
+                    .contains("Repairs have been paused since", "by admin; missing replicas are not being recreated")
                     .doesNotContain("recreated automatically");
             assertThat(browser.send("repairs-change", "change", "MBps", "speed", "20")
                             .body())
                     .contains("limited to 20 MiB/s", "value=\"20\"");
             assertThat(browser.send("repairs-change", "change", "resume").body())
                     .contains("Repairs resumed", ">Pause repairs<");
-            assertThat(browser.open("").body()).doesNotContain("were paused", "been paused");
+            assertThat(browser.open("").body()).doesNotContain("been paused");
             assertThat(browser.open("events").body()).contains("cluster.repairs -pause<td>admin");
             assertThat(browser.send("run", "action", "forget", "server", name).body())
                     .contains("Job started: cluster.forget -node=" + name);
@@ -781,6 +793,10 @@ class ConsoleIT {
             browser.open("buckets");
         }
         Set<String> known = new TreeSet<>(Set.of("process_resident_memory_bytes", "process_cpu_seconds_total"));
+        Await.until(
+                "the first health check is done",
+                Await.MAX_TIMEOUT,
+                () -> cluster.health.scrape().size() > 0);
         for (PrometheusRegistry registry : cluster.metrics) {
             for (MetricSnapshot metric : registry.scrape()) {
                 String name = metric.getMetadata().getName();
@@ -839,5 +855,14 @@ class ConsoleIT {
         assertThat(directory.resolve("admin/console-history"))
                 .as("chart history survives a restart")
                 .isNotEmptyFile();
+    }
+
+    private Set<String> failedChecks() {
+        return cluster.health.scrape().stream()
+                .filter(metric -> metric.getMetadata().getName().equals("kelp_health_problems"))
+                .flatMap(metric -> ((GaugeSnapshot) metric).getDataPoints().stream())
+                .filter(point -> point.getValue() > 0)
+                .map(point -> point.getLabels().get("check"))
+                .collect(Collectors.toSet());
     }
 }

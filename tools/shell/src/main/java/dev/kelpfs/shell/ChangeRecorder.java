@@ -1,12 +1,12 @@
 package dev.kelpfs.shell;
 
+import dev.kelpfs.admin.audit.Event;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.cluster.ClusterRepairsCommand;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.ShellSession;
-import dev.kelpfs.shell.event.Event;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import java.time.Duration;
 import java.util.List;
@@ -76,14 +76,19 @@ final class ChangeRecorder {
      */
     void add(ShellCommand command, FlagValues flags, List<String> words, String result) {
         if (user.isEmpty() || !isMutating(command, flags)) return;
-        Event event = new Event(session.clock().instant(), user, address, text(words), result);
+        Event event = new Event(session.admin().clock().instant(), user, address, text(words), result);
         CreateEntryRequest request = CreateEntryRequest.newBuilder()
                 .setDirectory(Event.DIRECTORY.toString())
                 .setEntry(event.file())
                 .build();
         try {
-            session.filers()
-                    .send("recording the event", session.filer().address(), TIMEOUT, stub -> stub.createEntry(request));
+            session.admin()
+                    .servers()
+                    .filer(
+                            "recording the event",
+                            session.admin().filer().address(),
+                            TIMEOUT,
+                            stub -> stub.createEntry(request));
         } catch (ServerCallException e) {
             // A cluster without a filer has no event log.
             LOG.debug("failed to store the event in a filer: {}", e.getMessage());

@@ -1,5 +1,7 @@
 package dev.kelpfs.shell;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.audit.Event;
 import dev.kelpfs.core.IoErrorText;
 import dev.kelpfs.core.config.SpellingSuggestion;
 import dev.kelpfs.flags.CommandLine;
@@ -7,12 +9,9 @@ import dev.kelpfs.flags.FeatureStatus;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.flags.ParseResult;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.ShellSession;
-import dev.kelpfs.shell.event.Event;
 import dev.kelpfs.shell.parser.ShellLine;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -112,19 +111,19 @@ final class CommandRunner {
             }
         }
         if (command.needsLock()) {
-            if (!session.lock().confirm()) {
+            if (!session.admin().lock().confirm()) {
                 return failed(command.name()
-                        + (session.lock().isLost()
-                                ? ": " + session.lock().lossMessage()
+                        + (session.admin().lock().isLost()
+                                ? ": " + session.admin().lock().lossMessage()
                                 : " requires the admin lock; run lock first"));
             }
-            session.lock().setActivity(text);
+            session.admin().lock().setActivity(text);
         }
         try {
             command.run(new CommandRun(flags, rest, session, out, err));
             recorder.add(command, flags, ShellLine.words(text), Event.DONE);
             return Outcome.DONE;
-        } catch (CommandException | ServerCallException | IOException e) {
+        } catch (CommandException | IOException e) {
             LOG.debug("{}", text, e);
             // Record the failure, since the command may have made partial changes. Skip this after a server error, when
             // the filer may be unreachable too.

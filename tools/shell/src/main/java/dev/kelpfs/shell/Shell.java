@@ -1,47 +1,55 @@
 package dev.kelpfs.shell;
 
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.shell.client.AdminLock;
-import dev.kelpfs.shell.client.CurrentFiler;
-import dev.kelpfs.shell.client.FilerRpc;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.VolumeServerRpc;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.ShellSession;
+import dev.kelpfs.shell.command.WorkingDirectory;
 import dev.kelpfs.shell.parser.ShellLine;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * A shell session. Reads commands from a terminal or a pipe, showing a prompt only on a terminal. A failed command does
  * not stop later commands, but causes a nonzero exit code. The admin lock is released on exit.
  */
 public final class Shell {
-    private final ShellOptions options;
+    private final Admin.Options options;
     private final ShellContext context;
     private final RpcChannels channels;
     private final String user;
+    private final Supplier<Configuration> notifications;
 
     /**
      * Creates a shell that records no events.
      *
      * @param channels closed by the caller after the shell exits
      */
-    public Shell(ShellOptions options, ShellContext context, RpcChannels channels) {
-        this(options, context, channels, "");
+    public Shell(Admin.Options options, ShellContext context, RpcChannels channels) {
+        this(options, context, channels, "", () -> Configuration.of(Map.of()));
     }
 
     /**
      * Creates a shell that records changes in the event log.
      *
      * @param user the user to whom changes are attributed; if empty, nothing is recorded
+     * @param notifications loads {@code notification.toml} on demand
      */
-    public Shell(ShellOptions options, ShellContext context, RpcChannels channels, String user) {
+    public Shell(
+            Admin.Options options,
+            ShellContext context,
+            RpcChannels channels,
+            String user,
+            Supplier<Configuration> notifications) {
         this.options = options;
         this.context = context;
         this.channels = channels;
         this.user = user;
+        this.notifications = notifications;
     }
 
     /**
@@ -51,29 +59,17 @@ public final class Shell {
      * @throws IOException if the terminal or the input cannot be read
      */
     public boolean run() throws IOException, InterruptedException {
-        MasterRpc masters =
-                new MasterRpc(options.masters(), channels, context.ticker(), context.pause(), options.timeout());
-        FilerRpc filers = new FilerRpc(channels);
+
         List<ShellCommand> commands = ShellCommands.all();
-        try (CurrentFiler filer =
-                        new CurrentFiler(options.filer(), masters, options.filerGroup(), options.tls(), filers);
-                AdminLock lock = new AdminLock(masters, context.clientName(), context.ticker(), context.pause());
+        try (Admin admin = Admin.connect(
+                        options, context.clientName(), channels, context.clock(), context.ticker(), context.random());
                 LineSource lines =
                         context.interactive() ? new TerminalLines(context, commands) : new ScriptLines(context.in())) {
             ShellSession session = new ShellSession(
-                    masters,
-                    new VolumeServerRpc(channels),
-                    filers,
-                    lock,
-                    options.filerGroup(),
-                    context.pause(),
+                    admin,
+                    new WorkingDirectory(),
                     context.progress(),
-                    channels,
-                    context.random(),
-                    context.clock(),
-                    context.ticker(),
-                    filer,
-                    options.notifications(),
+                    notifications,
                     user.isEmpty() ? context.clientName() : user + " at " + context.clientName());
             return run(
                     new CommandRunner(

@@ -1,7 +1,6 @@
 package dev.kelpfs.shell;
 
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.shell.client.Sleeper;
 import dev.kelpfs.shell.progress.ProgressScreen;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -26,7 +25,7 @@ public record ShellContext(
         Path historyFile,
         String clientName,
         Ticker ticker,
-        Sleeper pause,
+
         ProgressScreen progress,
         RandomGenerator random,
         InstantSource clock) {}

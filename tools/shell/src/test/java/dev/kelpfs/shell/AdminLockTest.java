@@ -2,7 +2,8 @@ package dev.kelpfs.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.shell.client.AdminLock;
+import dev.kelpfs.admin.client.AdminLock;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.Await;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -15,6 +16,17 @@ class AdminLockTest {
 
     private final AtomicLong nowNanos = new AtomicLong(5);
     private final Semaphore waits = new Semaphore(0);
+    private final Ticker ticker = new Ticker() {
+        @Override
+        public long nanos() {
+            return nowNanos.get();
+        }
+
+        @Override
+        public void sleep(Duration time) throws InterruptedException {
+            waits.acquire();
+        }
+    };
 
     private void advance(int seconds) {
         nowNanos.addAndGet(Duration.ofSeconds(seconds).toNanos());
@@ -32,7 +44,7 @@ class AdminLockTest {
     @Test
     void heldOnlyWhileRenewed() throws Exception {
         try (FakeCluster cluster = new FakeCluster();
-                AdminLock lock = new AdminLock(cluster.masters(), "10.0.0.9", nowNanos::get, time -> waits.acquire())) {
+                AdminLock lock = new AdminLock(cluster.masters(), "10.0.0.9", ticker)) {
             lock.acquire(line -> {});
             assertThat(lock.isHeld()).isTrue();
             advance(4);
@@ -62,7 +74,7 @@ class AdminLockTest {
     @Test
     void renewsExpiredLeaseUnlessAnotherClientHeldLock() throws Exception {
         try (FakeCluster cluster = new FakeCluster();
-                AdminLock lock = new AdminLock(cluster.masters(), "10.0.0.9", nowNanos::get, time -> waits.acquire())) {
+                AdminLock lock = new AdminLock(cluster.masters(), "10.0.0.9", ticker)) {
             cluster.master.token.set(5L << 32 | 1);
             lock.acquire(line -> {});
             advance(8);

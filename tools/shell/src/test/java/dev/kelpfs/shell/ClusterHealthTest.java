@@ -291,4 +291,15 @@ class ClusterHealthTest {
                 .setSilentMillis(2500)
                 .build();
     }
+
+    /** Masters usually share a port, so the same port does not make the advertised leader an alias of the given one. */
+    @Test
+    void findsLeaderBehindFollowerWithSamePort() throws Exception {
+        cluster.master.reportedLeader = Optional.of("localhost:9333." + cluster.master.address.grpcPort());
+        cluster.health.report = Optional.of(HEALTHY);
+        assertThat(cluster.masters().leader().host()).isEqualTo("127.0.0.1");
+
+        cluster.health.report = Optional.of(HEALTHY.toBuilder().setLeads(false).build());
+        assertThat(cluster.masters().leader().host()).isEqualTo("localhost");
+    }
 }

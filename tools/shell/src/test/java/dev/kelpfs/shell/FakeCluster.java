@@ -1,5 +1,7 @@
 package dev.kelpfs.shell;
 
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.ClientTls;
@@ -7,8 +9,6 @@ import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.rpc.RpcServer;
 import dev.kelpfs.rpc.RpcServerOptions;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.Sleeper;
 import dev.kelpfs.shell.progress.ProgressScreen;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -64,12 +64,13 @@ final class FakeCluster implements AutoCloseable {
 
     /** Like {@link #shell(String...)}, but with a filer for the commands that need one. */
     boolean shell(Optional<ServerAddress> filer, String... lines) throws IOException, InterruptedException {
-        ShellContext world = context(lines, out, err, ticker, Sleeper.sleeping());
-        return new Shell(new ShellOptions(List.of(master.address), filer, "", timeout, ClientTls.NONE), world, channels)
+        ShellContext world = context(lines, out, err, ticker);
+        return new Shell(
+                        new Admin.Options(List.of(master.address), filer, "", timeout, ClientTls.NONE), world, channels)
                 .run();
     }
 
-    private ShellContext context(String[] lines, OutputStream out, OutputStream err, Ticker ticker, Sleeper pause) {
+    private ShellContext context(String[] lines, OutputStream out, OutputStream err, Ticker ticker) {
         ByteArrayInputStream in =
                 new ByteArrayInputStream(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
         return new ShellContext(
@@ -80,7 +81,6 @@ final class FakeCluster implements AutoCloseable {
                 Path.of("unused"),
                 "10.0.0.9",
                 ticker,
-                pause,
                 new ProgressScreen(print(progress), () -> false, ticker),
                 new SecureRandom(),
                 InstantSource.system());
@@ -96,24 +96,21 @@ final class FakeCluster implements AutoCloseable {
 
     /**
      * Runs a shell with the {@code weed shell} defaults while some servers are unresponsive.
-     *
-     * @param pause the shell's sleeper
      */
-    ShellResult shellWith(SimulatedHangs servers, Sleeper pause, Optional<ServerAddress> filer, String... lines)
+    ShellResult shellWith(SimulatedHangs servers, Optional<ServerAddress> filer, String... lines)
             throws IOException, InterruptedException {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        ShellOptions options =
-                new ShellOptions(List.of(master.address), filer, "", Duration.ofSeconds(30), ClientTls.NONE);
-        boolean succeeded =
-                new Shell(options, context(lines, printed, errors, servers, pause), servers.channels()).run();
+        Admin.Options options =
+                new Admin.Options(List.of(master.address), filer, "", Duration.ofSeconds(30), ClientTls.NONE);
+        boolean succeeded = new Shell(options, context(lines, printed, errors, servers), servers.channels()).run();
         return new ShellResult(
                 succeeded, printed.toString(StandardCharsets.UTF_8), errors.toString(StandardCharsets.UTF_8));
     }
 
     /** Returns a master client with its own retry timeout. */
     MasterRpc masters() {
-        return new MasterRpc(List.of(master.address), channels, Ticker.system(), Sleeper.sleeping(), timeout);
+        return new MasterRpc(List.of(master.address), channels, Ticker.system(), timeout);
     }
 
     /** Returns the output printed since the last call. */

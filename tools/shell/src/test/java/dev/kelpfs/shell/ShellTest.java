@@ -204,7 +204,7 @@ class ShellTest {
     void warnsAboutVolumeIdInTwoCollections() throws Exception {
         cluster.master.volumes.add(FakeMaster.volume(7, "docs").build());
         assertThat(cluster.shell("volume.list -v=0")).isTrue();
-        assertThat(cluster.err()).isEqualTo("warning: volume id 7 is used by 2 collections: \"docs\", \"pics\"\n");
+        assertThat(cluster.err()).startsWith("warning: volume id 7 is used by 2 collections: \"docs\", \"pics\" (on ");
     }
 
     @Test
@@ -374,6 +374,10 @@ class ShellTest {
 
     @Test
     void checkFailsWhenPingFails() throws Exception {
+        assertThat(cluster.shell("cluster.check")).isFalse();
+        assertThat(cluster.out()).contains("only one replica is left of volume 7");
+        cluster.master.volumes.removeIf(volume -> volume.getId() == 7);
+
         assertThat(cluster.shell("cluster.check")).isTrue();
         assertThat(cluster.out())
                 .contains(

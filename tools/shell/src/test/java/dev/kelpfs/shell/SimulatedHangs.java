@@ -12,6 +12,7 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -27,6 +28,9 @@ final class SimulatedHangs implements Ticker {
     private static final Duration NO_DEADLINE_DELAY = Duration.ofDays(365);
     private static final String LOCK_THREAD = "kelp-shell-lock";
 
+    static final Duration SIGNAL = Duration.ofSeconds(7777);
+
+    private volatile Optional<ServerAddress> silencedOnSignal = Optional.empty();
     private final RpcChannels others;
     private final Set<String> unresponsive = ConcurrentHashMap.newKeySet();
     private final AtomicLong nanos = new AtomicLong();
@@ -57,11 +61,21 @@ final class SimulatedHangs implements Ticker {
     }
 
     /** Advances the simulated clock. */
-    void pause(Duration time) throws InterruptedException {
-        // Park the renewal thread, which would spin without real sleeps. Commands renew the lock themselves when it is
+    @Override
+    public void sleep(Duration time) throws InterruptedException {
+        // Park the renewal and progress threads, which would spin without real sleeps. Commands renew the lock
+        // themselves when it is
         // overdue.
-        if (Thread.currentThread().getName().equals(LOCK_THREAD)) new CountDownLatch(1).await();
-        nanos.addAndGet(time.toNanos());
+        if (Thread.currentThread().getName().equals(LOCK_THREAD)
+                || Thread.currentThread().isVirtual()) new CountDownLatch(1).await();
+        if (time.equals(SIGNAL)) silencedOnSignal.ifPresent(this::silence);
+        else nanos.addAndGet(time.toNanos());
+    }
+
+    /** Makes a server unresponsive once the shell sleeps for {@link #SIGNAL}. */
+    SimulatedHangs silenceOnSignal(ServerAddress server) {
+        silencedOnSignal = Optional.of(server);
+        return this;
     }
 
     private final class Connection extends ManagedChannel {

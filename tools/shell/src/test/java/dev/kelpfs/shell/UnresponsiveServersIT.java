@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.shell.FakeCluster.ShellResult;
-import dev.kelpfs.shell.client.Sleeper;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.master.DataNodeInfo;
 import dev.kelpfs.wire.master.DiskInfo;
@@ -36,8 +35,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class UnresponsiveServersIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
-    /** Duration of the {@code sleep} command that signals the master to stop responding. */
-    private static final Duration SIGNAL = Duration.ofSeconds(7777);
 
     private static final ServerAddress FILER = new ServerAddress("127.0.0.1", 8888, 18888);
     private static final int FIRST_PORT = 18080;
@@ -91,19 +88,16 @@ class UnresponsiveServersIT {
     @Test
     void reportsUnresponsiveMaster() throws Exception {
         for (String line : lines(command -> !command.equals("lock"))) {
-            SimulatedHangs servers = cluster.unresponsiveServers();
-            Sleeper pause = time -> {
-                if (time.equals(SIGNAL)) servers.silence(cluster.master.address);
-                else servers.pause(time);
-            };
+            SimulatedHangs servers = cluster.unresponsiveServers().silenceOnSignal(cluster.master.address);
             check(
                     line,
                     servers,
                     "127.0.0.1:9333",
-                    cluster.shellWith(servers, pause, Optional.empty(), "lock", "sleep " + SIGNAL.toSeconds(), line));
+                    cluster.shellWith(
+                            servers, Optional.empty(), "lock", "sleep " + SimulatedHangs.SIGNAL.toSeconds(), line));
         }
         SimulatedHangs servers = cluster.unresponsiveServers().silence(cluster.master.address);
-        check("lock", servers, "127.0.0.1:9333", cluster.shellWith(servers, servers::pause, Optional.empty(), "lock"));
+        check("lock", servers, "127.0.0.1:9333", cluster.shellWith(servers, Optional.empty(), "lock"));
         softly.assertAll();
     }
 
@@ -114,11 +108,7 @@ class UnresponsiveServersIT {
             SimulatedHangs servers = cluster.unresponsiveServers()
                     .silence(new ServerAddress("127.0.0.1", 8080, FIRST_PORT))
                     .silence(new ServerAddress("127.0.0.1", 8081, SECOND_PORT));
-            check(
-                    line,
-                    servers,
-                    "127.0.0.1:808",
-                    cluster.shellWith(servers, servers::pause, Optional.empty(), "lock", line));
+            check(line, servers, "127.0.0.1:808", cluster.shellWith(servers, Optional.empty(), "lock", line));
         }
         softly.assertAll();
     }
@@ -127,11 +117,7 @@ class UnresponsiveServersIT {
     void reportsUnresponsiveFiler() throws Exception {
         for (String line : lines(UnresponsiveServersIT::contactsFiler)) {
             SimulatedHangs servers = cluster.unresponsiveServers().silence(FILER);
-            check(
-                    line,
-                    servers,
-                    "127.0.0.1:8888",
-                    cluster.shellWith(servers, servers::pause, Optional.of(FILER), "lock", line));
+            check(line, servers, "127.0.0.1:8888", cluster.shellWith(servers, Optional.of(FILER), "lock", line));
         }
         softly.assertAll();
     }

@@ -25,7 +25,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The {@code kelp_pb.Masters} gRPC service. Thread-safe. */
@@ -34,7 +34,7 @@ public final class MastersService extends MastersImplBase {
     private final BiFunction<MemberId, List<ServerAddress>, JoinResponse> admission;
     private final LeaderWatchStreams streams;
     private final Consumer<FailedWrite> failedWrites;
-    private final Supplier<ClusterHealth> health;
+    private final Function<HealthRequest, ClusterHealth> health;
     private final Administration administration;
     private final Consumer<String> clustersInUse;
 
@@ -72,7 +72,7 @@ public final class MastersService extends MastersImplBase {
             BiFunction<MemberId, List<ServerAddress>, JoinResponse> admission,
             LeaderWatchStreams streams,
             Consumer<FailedWrite> failedWrites,
-            Supplier<ClusterHealth> health,
+            Function<HealthRequest, ClusterHealth> health,
             Administration administration,
             Consumer<String> clustersInUse) {
         this.introduction = introduction;
@@ -164,7 +164,7 @@ public final class MastersService extends MastersImplBase {
 
     @Override
     public void health(HealthRequest request, StreamObserver<ClusterHealth> responseObserver) {
-        responseObserver.onNext(health.get());
+        responseObserver.onNext(health.apply(request));
         responseObserver.onCompleted();
     }
 }

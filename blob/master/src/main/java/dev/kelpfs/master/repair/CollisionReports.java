@@ -1,11 +1,13 @@
 package dev.kelpfs.master.repair;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
-import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeReplica;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeIdCollisions;
 import java.time.Duration;
@@ -15,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -25,8 +28,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the over-replicated volumes whose replicas are really different volumes, for the health report. Each set of
- * replicas is compared once, in the background. Thread-safe.
+ * Finds the volume ids that denote different volumes, for the health report: among the replicas of an over-replicated volume, and between a replica and shards. Each set of replicas is compared once, in the background. Thread-safe.
  */
 public final class CollisionReports {
     private static final Logger LOG = LoggerFactory.getLogger(CollisionReports.class);
@@ -35,7 +37,9 @@ public final class CollisionReports {
 
     private static final int MAX_REPORTED = 50;
 
-    private record Suspect(VolumeId volume, List<ServerAddress> replicas) {}
+    /** The places to compare; {@code holders} is empty if the volume has no shards. */
+    private record Suspect(
+            VolumeId volume, CollectionName collection, List<ServerAddress> replicas, Set<ServerAddress> holders) {}
 
     private final Supplier<ClusterView> repairable;
     private final VolumeIdCollisions collisions;
@@ -50,7 +54,7 @@ public final class CollisionReports {
     /**
      * Creates an instance.
      *
-     * @param repairable supplies the volumes whose replicas violate their replication setting
+     * @param repairable supplies the volumes whose replicas violate their replication setting or coexist with shards
      */
     public CollisionReports(Supplier<ClusterView> repairable, VolumeIdCollisions collisions, Executor threads) {
         this.repairable = repairable;
@@ -60,11 +64,9 @@ public final class CollisionReports {
 
     /** Returns one description per collision. Blocks for up to a second if there are new suspects. */
     public List<String> current() {
-        List<Suspect> suspects = repairable.get().volumes().stream()
-                .filter(CollisionReports::isSuspect)
-                .map(volume -> new Suspect(
-                        volume.id(),
-                        volume.servers().stream().map(StorageServer::address).toList()))
+        ClusterView cluster = repairable.get();
+        List<Suspect> suspects = cluster.plain().values().stream()
+                .flatMap(volume -> suspect(cluster, volume).stream())
                 .toList();
         try {
             start(suspects).get(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
@@ -83,7 +85,20 @@ public final class CollisionReports {
         return verdicts.getOrDefault(suspect, Optional.empty());
     }
 
-    private static boolean isSuspect(ReplicatedVolume volume) {
+    private static Optional<Suspect> suspect(ClusterView cluster, ReplicatedVolume volume) {
+        VolumeShards shards = cluster.ecVolumes().get(volume.id());
+        // Different collections need no comparison; the topology shows them.
+        boolean isSuspect =
+                shards == null ? isOverReplicated(volume) : shards.collection().equals(volume.collection());
+        if (!isSuspect) return Optional.empty();
+        return Optional.of(new Suspect(
+                volume.id(),
+                volume.collection(),
+                volume.replicas().stream().map(VolumeReplica::address).toList(),
+                shards == null ? Set.of() : shards.shards().keySet()));
+    }
+
+    private static boolean isOverReplicated(ReplicatedVolume volume) {
         return volume.conflict().isEmpty()
                 && volume.replicas().size() > volume.placement().replicaCount()
                 && volume.replicas().stream()
@@ -104,7 +119,13 @@ public final class CollisionReports {
 
     private void compare(Suspect suspect) {
         try {
-            Optional<String> verdict = collisions.find(suspect.volume, suspect.replicas, true);
+            Optional<String> verdict = suspect.holders.isEmpty()
+                    ? collisions.find(suspect.volume, suspect.replicas, true)
+                    : Optional.empty();
+            for (ServerAddress replica : suspect.replicas) {
+                if (verdict.isEmpty() && !suspect.holders.isEmpty())
+                    verdict = collisions.findWithShards(suspect.volume, suspect.collection, replica, suspect.holders);
+            }
             synchronized (this) {
                 verdicts.put(suspect, verdict);
             }

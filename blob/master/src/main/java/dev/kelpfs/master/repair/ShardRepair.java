@@ -3,14 +3,14 @@ package dev.kelpfs.master.repair;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.master.lock.AdminLocks;
-import dev.kelpfs.repair.ec.EcCluster;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.ec.EncodingPolicy;
 import dev.kelpfs.repair.ec.ShardBalance;
 import dev.kelpfs.repair.ec.ShardBalancing;
 import dev.kelpfs.repair.ec.ShardRebuild;
 import dev.kelpfs.repair.ec.VolumeEncoding;
-import dev.kelpfs.repair.ec.VolumeShards;
 import dev.kelpfs.repair.step.Cancellation;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.rpc.RpcChannels;
@@ -75,7 +75,7 @@ public final class ShardRepair implements AutoCloseable {
      */
     public record Cluster(
             BooleanSupplier isComplete,
-            Supplier<EcCluster> view,
+            Supplier<ClusterView> view,
             Supplier<Optional<String>> pauseReason,
             long sizeLimitBytes,
             InstantSource clock) {}
@@ -187,7 +187,7 @@ public final class ShardRepair implements AutoCloseable {
                                     random,
                                     cluster.view::get,
                                     () -> lock.isHeld() && isLeader.getAsBoolean(),
-                                    ticker::sleep,
+                                    ticker,
                                     LOG::info,
                                     control.overrides().bytesPerSecond(settings.bytesPerSecond()),
                                     cancellation));
@@ -211,7 +211,7 @@ public final class ShardRepair implements AutoCloseable {
     }
 
     private static void run(ShardTask task, EcContext context) throws StepFailedException, InterruptedException {
-        EcCluster now = context.master().cluster();
+        ClusterView now = context.master().cluster();
         VolumeShards volume = now.ecVolumes().get(task.volume());
         switch (task.kind()) {
             // If a volume already has all its shards, encoding only verifies them and deletes the replicas.

@@ -2,11 +2,11 @@ package dev.kelpfs.master.repair;
 
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EncodingPlan;
 import dev.kelpfs.repair.ec.EncodingPolicy;
 import dev.kelpfs.repair.ec.ShardBalance;
-import dev.kelpfs.repair.ec.VolumeShards;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -46,7 +46,7 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
     record Plan(List<ShardTask> tasks, List<String> stuck) {}
 
     /** Plans all tasks. Has no side effects. */
-    static Plan plan(EcCluster cluster, Optional<EncodingPolicy> policy, long sizeLimitBytes, long nowEpochSeconds) {
+    static Plan plan(ClusterView cluster, Optional<EncodingPolicy> policy, long sizeLimitBytes, long nowEpochSeconds) {
         List<ShardTask> rebuilds = new ArrayList<>();
         List<ShardTask> others = new ArrayList<>();
         List<String> stuck = new ArrayList<>();
@@ -71,9 +71,9 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
                 Objects.requireNonNull(cluster.ecVolumes().get(task.volume)).missing())));
         List<ShardTask> tasks = new ArrayList<>(rebuilds);
         tasks.addAll(others);
-        policy.ifPresent(selection -> cluster.plain().forEach((id, replicas) -> {
+        policy.ifPresent(selection -> cluster.plain().forEach((id, regular) -> {
             if (cluster.ecVolumes().containsKey(id)) return;
-            selection.ratio(replicas, sizeLimitBytes, nowEpochSeconds).ifPresent(ratio -> {
+            selection.ratio(regular.replicas(), sizeLimitBytes, nowEpochSeconds).ifPresent(ratio -> {
                 EncodingPlan plan = EncodingPlan.of(cluster, id, ratio);
                 if (plan.after().covers(plan.before())) {
                     tasks.add(new ShardTask(Kind.ENCODE, id, ratio, "volume " + id + " is full and idle"));
@@ -91,7 +91,7 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
         return new ShardTask(kind, volume.id(), volume.ratio(), volume + " " + problem);
     }
 
-    private static boolean hasSurplus(EcCluster cluster, VolumeShards volume) {
+    private static boolean hasSurplus(ClusterView cluster, VolumeShards volume) {
         int shards =
                 volume.shards().values().stream().mapToInt(Integer::bitCount).sum();
         if (shards == Integer.bitCount(volume.present()) && volume.outdated().isEmpty()) return false;

@@ -393,6 +393,19 @@ public final class LiveTopology {
                 TopologyMessages.tree(topology, new Selection(replica -> topology.hasShards(replica.id()), _ -> true)));
     }
 
+    /**
+     * Like {@link #describe}, but lists only the volumes that may be unhealthy: those that may need repair, those with
+     * both replicas and shards, and all erasure-coded volumes if any lacks shards or has too many.
+     */
+    public TopologyInfo describeSuspects() {
+        boolean hasAllShards = hasAllShards();
+        return query(topology -> TopologyMessages.tree(
+                topology,
+                new Selection(
+                        replica -> replica.volume.isRepairable || topology.hasShards(replica.id()),
+                        shards -> !hasAllShards || topology.hasRegularReplicas(shards.getId()))));
+    }
+
     /** Returns the locations of all servers, ordered by id. */
     public List<NodeLocation> locations() {
         return query(

@@ -396,6 +396,10 @@ final class Topology {
         return volume != null && volume.isRepairable;
     }
 
+    boolean hasRegularReplicas(int volumeId) {
+        return volumes.get(volumeId) != null;
+    }
+
     /** Returns whether any server has shards of a volume. */
     boolean hasShards(int volumeId) {
         return snapshot.ecLocations.containsKey(new VolumeId(volumeId));

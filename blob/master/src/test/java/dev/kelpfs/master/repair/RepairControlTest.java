@@ -21,6 +21,7 @@ import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
 import dev.kelpfs.wire.kelp.PostponeRepair;
+import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -165,7 +166,14 @@ class RepairControlTest {
 
     private static ClusterView underReplicatedCluster() {
         StorageServer one = server(1);
-        VolumeReplica copy = new VolumeReplica(one, DiskType.HDD, 1, 1, 0, false, 0, 1, false);
+        VolumeReplica copy = new VolumeReplica(
+                one,
+                DiskType.HDD,
+                VolumeInformationMessage.newBuilder()
+                        .setSize(1)
+                        .setFileCount(1)
+                        .setModifiedAtSecond(1)
+                        .build());
         return new ClusterView(
                 List.of(one, server(2)),
                 List.of(new ReplicatedVolume(

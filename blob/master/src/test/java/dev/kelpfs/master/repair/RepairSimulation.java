@@ -12,6 +12,7 @@ import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.plan.RepairPlanner;
 import dev.kelpfs.repair.plan.VolumeStep;
+import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -212,7 +213,14 @@ final class RepairSimulation {
                     .filter(servers::containsKey)
                     .sorted()
                     .map(servers::get)
-                    .map(server -> new VolumeReplica(server, DiskType.HDD, 1, 1, 0, false, 0, 1, false))
+                    .map(server -> new VolumeReplica(
+                            server,
+                            DiskType.HDD,
+                            VolumeInformationMessage.newBuilder()
+                                    .setSize(1)
+                                    .setFileCount(1)
+                                    .setModifiedAtSecond(1)
+                                    .build()))
                     .toList();
             if (replicas.isEmpty()) continue;
             volumes.add(new ReplicatedVolume(

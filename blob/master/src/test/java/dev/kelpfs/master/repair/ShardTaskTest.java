@@ -3,14 +3,16 @@ package dev.kelpfs.master.repair;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.CollectionName;
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster;
-import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
-import dev.kelpfs.repair.ec.EcServer;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.ReplicatedVolume;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeReplica;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EncodingPolicy;
-import dev.kelpfs.repair.ec.VolumeShards;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,15 +33,16 @@ class ShardTaskTest {
         return new ServerAddress("10.0.0." + number, 8080, 18080);
     }
 
-    private static List<EcServer> servers(int count) {
+    private static List<StorageServer> servers(int count) {
         return IntStream.range(0, count)
-                .mapToObj(i -> new EcServer(address(i), "dc", "r", 0, 100))
+                .mapToObj(i -> new StorageServer(address(i).http(), address(i), "dc", "r", Map.of(), 0, 100))
                 .toList();
     }
 
-    private static PlainReplica replica(int server, long modifiedSeconds, long bytes) {
-        return new PlainReplica(
-                address(server),
+    private static VolumeReplica replica(int server, long modifiedSeconds, long bytes) {
+        return new VolumeReplica(
+                servers(server + 1).getLast(),
+                DiskType.HDD,
                 VolumeInformationMessage.newBuilder()
                         .setId(1)
                         .setCollection("warm")
@@ -56,7 +59,7 @@ class ShardTaskTest {
                 ONE, new CollectionName("warm"), ShardRatio.DEFAULT, ENCODED_SECONDS * 1_000_000_000, shards, Set.of());
     }
 
-    private static ShardTask.Plan plan(EcCluster cluster, long nowSeconds) {
+    private static ShardTask.Plan plan(ClusterView cluster, long nowSeconds) {
         return ShardTask.plan(cluster, Optional.of(POLICY), 1_000, nowSeconds);
     }
 
@@ -67,12 +70,16 @@ class ShardTaskTest {
     @Test
     void staleReplicaDoesNotBlockRebuild() {
         VolumeShards volume = ecVolume(0b1111, 0b1111_0000, 0b1111_0000_0000);
-        EcCluster old = new EcCluster(
-                servers(4), Map.of(ONE, List.of(replica(3, ENCODED_SECONDS - 1, 950))), Map.of(ONE, volume));
+        ClusterView old = new ClusterView(
+                servers(4),
+                List.of(ReplicatedVolume.of(List.of(replica(3, ENCODED_SECONDS - 1, 950)))),
+                Map.of(ONE, volume));
         assertThat(plan(old, 2_000).tasks()).extracting(ShardTask::kind).containsExactly(ShardTask.Kind.REBUILD);
 
-        EcCluster changed = new EcCluster(
-                servers(4), Map.of(ONE, List.of(replica(3, ENCODED_SECONDS + 1, 950))), Map.of(ONE, volume));
+        ClusterView changed = new ClusterView(
+                servers(4),
+                List.of(ReplicatedVolume.of(List.of(replica(3, ENCODED_SECONDS + 1, 950)))),
+                Map.of(ONE, volume));
         assertThat(plan(changed, 2_000).tasks()).isEmpty();
         assertThat(plan(changed, 2_000).stuck())
                 .singleElement()
@@ -82,7 +89,7 @@ class ShardTaskTest {
 
     @Test
     void volumeWithTooFewShardsNeedsOperator() {
-        EcCluster cluster = new EcCluster(servers(4), Map.of(), Map.of(ONE, ecVolume(0b1111, 0b1111_0000)));
+        ClusterView cluster = new ClusterView(servers(4), List.of(), Map.of(ONE, ecVolume(0b1111, 0b1111_0000)));
         assertThat(plan(cluster, 2_000).tasks()).isEmpty();
         assertThat(plan(cluster, 2_000).stuck())
                 .singleElement()
@@ -92,15 +99,22 @@ class ShardTaskTest {
 
     @Test
     void encodesOnlyFullIdleVolumesWithoutLosingFaultTolerance() {
-        EcCluster cluster = new EcCluster(
-                servers(4), Map.of(ONE, List.of(replica(0, 1_000, 950), replica(1, 1_000, 950))), Map.of());
+        ClusterView cluster = new ClusterView(
+                servers(4),
+                List.of(ReplicatedVolume.of(List.of(replica(0, 1_000, 950), replica(1, 1_000, 950)))),
+                Map.of());
         assertThat(plan(cluster, 1_059).tasks()).isEmpty();
         assertThat(plan(cluster, 1_060).tasks()).extracting(ShardTask::kind).containsExactly(ShardTask.Kind.ENCODE);
-        assertThat(plan(new EcCluster(servers(4), Map.of(ONE, List.of(replica(0, 1_000, 899))), Map.of()), 1_060)
+        assertThat(plan(
+                                new ClusterView(
+                                        servers(4),
+                                        List.of(ReplicatedVolume.of(List.of(replica(0, 1_000, 899)))),
+                                        Map.of()),
+                                1_060)
                         .tasks())
                 .isEmpty();
 
-        EcCluster small = new EcCluster(servers(3), cluster.plain(), Map.of());
+        ClusterView small = new ClusterView(servers(3), cluster.volumes(), Map.of());
         assertThat(plan(small, 1_060).tasks()).isEmpty();
         assertThat(plan(small, 1_060).stuck())
                 .singleElement()

@@ -3,6 +3,7 @@ package dev.kelpfs.master.topology;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.plan.RepairPlanner;
 import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.testkit.SeededRounds;
@@ -11,7 +12,6 @@ import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
@@ -54,8 +54,8 @@ class RepairableVolumesTest {
             }
             TopologyInfo some = cluster.topology.describeRepairable();
             TopologyInfo all = cluster.topology.describe(VolumeFilter.ALL);
-            List<VolumeStep> plan = RepairPlanner.plan(ClusterView.of(all, Set.of()), _ -> true);
-            assertThat(RepairPlanner.plan(ClusterView.of(some, Set.of()), _ -> true))
+            List<VolumeStep> plan = RepairPlanner.plan(ClusterView.of(all, ShardRatios.DEFAULT), _ -> true);
+            assertThat(RepairPlanner.plan(ClusterView.of(some, ShardRatios.DEFAULT), _ -> true))
                     .isEqualTo(plan);
             planned += plan.size();
         }

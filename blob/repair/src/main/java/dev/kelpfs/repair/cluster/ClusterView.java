@@ -1,66 +1,163 @@
 package dev.kelpfs.repair.cluster;
 
-import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.DiskType;
-import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.wire.master.DataCenterInfo;
 import dev.kelpfs.wire.master.DataNodeInfo;
-import dev.kelpfs.wire.master.DiskInfo;
 import dev.kelpfs.wire.master.RackInfo;
 import dev.kelpfs.wire.master.TopologyInfo;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A snapshot of all connected volume servers and their volumes. Immutable. */
-public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> volumes) {
-    public ClusterView {
-        servers = List.copyOf(servers);
-        volumes = List.copyOf(volumes);
+/**
+ * A snapshot of all connected volume servers, their volumes and their shards. It is the one model of the topology that
+ * repair, the admin API, the shell and the console work on. Immutable.
+ */
+public final class ClusterView {
+    /** A cluster without servers. */
+    public static final ClusterView EMPTY = new ClusterView(List.of(), List.of());
+
+    private final List<StorageServer> servers;
+    private final Map<VolumeId, ReplicatedVolume> plain = new LinkedHashMap<>();
+    private final Map<VolumeId, VolumeShards> ecVolumes;
+    private final List<DiskShards> diskShards;
+    private final List<ReplicatedVolume> volumes;
+
+    /** Creates a view without erasure-coded volumes. */
+    public ClusterView(List<StorageServer> servers, List<ReplicatedVolume> volumes) {
+        this(servers, volumes, Map.of());
     }
 
-    private record Found(VolumeInformationMessage info, VolumeReplica replica) {}
+    /** Creates a view without shard sizes. */
+    public ClusterView(
+            List<StorageServer> servers, Collection<ReplicatedVolume> plain, Map<VolumeId, VolumeShards> ecVolumes) {
+        this(servers, plain, ecVolumes, List.of());
+    }
+
+    private ClusterView(
+            List<StorageServer> servers,
+            Collection<ReplicatedVolume> plain,
+            Map<VolumeId, VolumeShards> ecVolumes,
+            List<DiskShards> diskShards) {
+        this.servers = List.copyOf(servers);
+        plain.forEach(volume -> this.plain.put(volume.id(), volume));
+        this.ecVolumes = Collections.unmodifiableMap(new TreeMap<>(ecVolumes));
+        this.diskShards = List.copyOf(diskShards);
+        this.volumes = plain.stream()
+                .filter(volume -> !isReadableFromShards(volume.id()))
+                .toList();
+    }
 
     /**
-     * Builds a view from a master's topology.
+     * Builds a view from a master's topology. Volumes are ordered by id.
      *
-     * @param erasureCoded volumes that are readable from their shards. They are omitted, because any leftover regular
-     *     replica is stale and must not be copied
      * @throws IllegalArgumentException if a server address is invalid
      */
-    public static ClusterView of(TopologyInfo topology, Set<VolumeId> erasureCoded) {
+    public static ClusterView of(TopologyInfo topology, ShardRatios ratios) {
         List<StorageServer> servers = new ArrayList<>();
-        Map<Long, List<Found>> volumes = new TreeMap<>();
+        Map<VolumeId, List<VolumeReplica>> replicas = new TreeMap<>();
+        List<DiskShards> shards = new ArrayList<>();
         for (DataCenterInfo center : topology.getDataCenterInfosList()) {
             for (RackInfo rack : center.getRackInfosList()) {
                 for (DataNodeInfo node : rack.getDataNodeInfosList()) {
-                    StorageServer server = server(center.getId(), rack.getId(), node);
+                    StorageServer server = StorageServer.of(center.getId(), rack.getId(), node);
                     servers.add(server);
-                    node.getDiskInfosMap()
-                            .forEach((type, disk) -> disk.getVolumeInfosList()
-                                    .forEach(info -> volumes.computeIfAbsent(
-                                                    Integer.toUnsignedLong(info.getId()), _ -> new ArrayList<>())
-                                            .add(new Found(info, replica(server, new DiskType(type), info)))));
+                    node.getDiskInfosMap().forEach((type, disk) -> {
+                        for (VolumeInformationMessage info : disk.getVolumeInfosList()) {
+                            VolumeReplica replica = new VolumeReplica(server, new DiskType(type), info);
+                            replicas.computeIfAbsent(replica.volume(), _ -> new ArrayList<>())
+                                    .add(replica);
+                        }
+                        disk.getEcShardInfosList().forEach(info -> shards.add(new DiskShards(server, info)));
+                    });
                 }
             }
         }
-        erasureCoded.forEach(volume -> volumes.remove(volume.value()));
+        Map<VolumeId, VolumeShards> ecVolumes = new TreeMap<>();
+        shards.stream()
+                .collect(Collectors.groupingBy(DiskShards::volume))
+                .forEach((id, found) -> ecVolumes.put(id, VolumeShards.of(id, found)));
+        ratios.of(ecVolumes.values().stream()
+                        .map(volume -> new ShardRatios.Run(
+                                volume.id(),
+                                volume.encodeEpochNanos(),
+                                volume.shards().keySet()))
+                        .toList())
+                .forEach((id, ratio) -> ecVolumes.computeIfPresent(id, (_, volume) -> volume.withRatio(ratio)));
         return new ClusterView(
-                servers, volumes.values().stream().map(ClusterView::volume).toList());
+                servers, replicas.values().stream().map(ReplicatedVolume::of).toList(), ecVolumes, shards);
     }
 
-    /** Returns a volume, or empty if no connected server has it. */
+    public List<StorageServer> servers() {
+        return servers;
+    }
+
+    /**
+     * Returns the regular volumes that may be copied and repaired. It omits those that are readable from shards,
+     * because their leftover replicas are stale.
+     */
+    public List<ReplicatedVolume> volumes() {
+        return volumes;
+    }
+
+    /** Returns one of {@link #volumes}, or empty if no connected server has it. */
     public Optional<ReplicatedVolume> volume(VolumeId id) {
-        return volumes.stream().filter(volume -> volume.id().equals(id)).findFirst();
+        return Optional.ofNullable(plain.get(id)).filter(_ -> !isReadableFromShards(id));
+    }
+
+    /** Returns all regular volumes by id, including those that also have shards. */
+    public Map<VolumeId, ReplicatedVolume> plain() {
+        return Collections.unmodifiableMap(plain);
+    }
+
+    /** Returns the regular replicas of a volume, even if it also has shards. */
+    public List<VolumeReplica> replicas(VolumeId id) {
+        ReplicatedVolume volume = plain.get(id);
+        return volume == null ? List.of() : volume.replicas();
+    }
+
+    /** Returns all regular replicas. */
+    public Stream<VolumeReplica> replicas() {
+        return plain.values().stream().flatMap(volume -> volume.replicas().stream());
+    }
+
+    /** Returns the erasure-coded volumes, ordered by id. */
+    public Map<VolumeId, VolumeShards> ecVolumes() {
+        return ecVolumes;
+    }
+
+    /** Returns all shards, with one element per volume and disk. */
+    public List<DiskShards> diskShards() {
+        return diskShards;
+    }
+
+    private boolean isReadableFromShards(VolumeId id) {
+        VolumeShards shards = ecVolumes.get(id);
+        return shards != null && shards.isReadable();
+    }
+
+    /**
+     * Returns whether a volume was encoded after the last modification of every regular replica, making those replicas
+     * stale.
+     */
+    public boolean areShardsNewer(VolumeId id) {
+        VolumeShards volume = ecVolumes.get(id);
+        return volume != null
+                && replicas(id).stream()
+                        .allMatch(replica ->
+                                TimeUnit.SECONDS.toNanos(replica.modifiedEpochSeconds()) < volume.encodeEpochNanos());
     }
 
     /** Returns a view with the same volumes, in which the given servers are excluded as copy targets. */
@@ -69,58 +166,8 @@ public record ClusterView(List<StorageServer> servers, List<ReplicatedVolume> vo
                 servers.stream()
                         .filter(server -> !excluded.contains(server.address()))
                         .toList(),
-                volumes);
-    }
-
-    private static StorageServer server(String dataCenter, String rack, DataNodeInfo node) {
-        Map<DiskType, StorageServer.Slots> slots = new HashMap<>();
-        for (Map.Entry<String, DiskInfo> disk : node.getDiskInfosMap().entrySet()) {
-            long used = disk.getValue().getMaxVolumeCount() - disk.getValue().getFreeVolumeCount();
-            slots.put(
-                    new DiskType(disk.getKey()),
-                    new StorageServer.Slots(
-                            disk.getValue().getMaxVolumeCount(),
-                            Math.max(used, disk.getValue().getVolumeCount())));
-        }
-        return new StorageServer(node.getId(), StorageServer.address(node), dataCenter, rack, slots);
-    }
-
-    private static VolumeReplica replica(StorageServer server, DiskType type, VolumeInformationMessage info) {
-        return new VolumeReplica(
-                server,
-                type,
-                info.getSize(),
-                info.getFileCount(),
-                info.getDeleteCount(),
-                info.getReadOnly(),
-                info.getCompactRevision(),
-                info.getModifiedAtSecond(),
-                !info.getRemoteStorageName().isEmpty());
-    }
-
-    private static ReplicatedVolume volume(List<Found> replicas) {
-        VolumeInformationMessage first = replicas.getFirst().info;
-        return new ReplicatedVolume(
-                new VolumeId(first.getId()),
-                new CollectionName(first.getCollection()),
-                ReplicaPlacement.fromByte((byte) first.getReplicaPlacement()),
-                Ttl.fromWire(first.getTtl()),
-                replicas.stream().map(Found::replica).toList(),
-                conflict(replicas));
-    }
-
-    private static String conflict(List<Found> replicas) {
-        List<String> kinds = replicas.stream()
-                .map(found -> "collection \"" + found.info.getCollection() + "\", replication "
-                        + ReplicaPlacement.fromByte((byte) found.info.getReplicaPlacement()) + ", ttl \""
-                        + Ttl.fromWire(found.info.getTtl()) + "\"")
-                .toList();
-        if (kinds.stream().distinct().count() == 1) return "";
-        Map<String, String> serversByKind = new TreeMap<>();
-        for (int i = 0; i < kinds.size(); i++)
-            serversByKind.merge(kinds.get(i), replicas.get(i).replica.server().id(), (a, b) -> a + ", " + b);
-        return serversByKind.entrySet().stream()
-                .map(kind -> kind.getKey() + " on " + kind.getValue())
-                .collect(Collectors.joining("; "));
+                plain.values(),
+                ecVolumes,
+                diskShards);
     }
 }

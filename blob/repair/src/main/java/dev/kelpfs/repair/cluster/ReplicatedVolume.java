@@ -4,7 +4,11 @@ import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * A volume and all its known replicas. Always has at least one replica.
@@ -30,5 +34,37 @@ public record ReplicatedVolume(
 
     public boolean isOn(StorageServer server) {
         return replicas.stream().anyMatch(replica -> replica.server().id().equals(server.id()));
+    }
+
+    /** Returns how many replicas the replication setting requires beyond those present; 0 if none. */
+    public int missingReplicas() {
+        return Math.max(0, placement.replicaCount() - replicas.size());
+    }
+
+    /** Creates a volume from its replicas, taking the settings from the first. */
+    public static ReplicatedVolume of(List<VolumeReplica> replicas) {
+        VolumeInformationMessage first = replicas.getFirst().info();
+        return new ReplicatedVolume(
+                new VolumeId(first.getId()),
+                new CollectionName(first.getCollection()),
+                ReplicaPlacement.fromByte((byte) first.getReplicaPlacement()),
+                Ttl.fromWire(first.getTtl()),
+                replicas,
+                conflict(replicas));
+    }
+
+    private static String conflict(List<VolumeReplica> replicas) {
+        List<String> kinds = replicas.stream()
+                .map(found -> "collection \"" + found.info().getCollection() + "\", replication "
+                        + ReplicaPlacement.fromByte((byte) found.info().getReplicaPlacement()) + ", ttl \""
+                        + Ttl.fromWire(found.info().getTtl()) + "\"")
+                .toList();
+        if (kinds.stream().distinct().count() == 1) return "";
+        Map<String, String> serversByKind = new TreeMap<>();
+        for (int i = 0; i < kinds.size(); i++)
+            serversByKind.merge(kinds.get(i), replicas.get(i).server().id(), (a, b) -> a + ", " + b);
+        return serversByKind.entrySet().stream()
+                .map(kind -> kind.getKey() + " on " + kind.getValue())
+                .collect(Collectors.joining("; "));
     }
 }

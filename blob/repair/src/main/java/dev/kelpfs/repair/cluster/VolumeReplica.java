@@ -1,28 +1,50 @@
 package dev.kelpfs.repair.cluster;
 
 import dev.kelpfs.core.DiskType;
+import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.wire.master.VolumeInformationMessage;
 
 /**
- * One replica of a volume.
+ * One replica of a regular volume.
  *
- * @param bytes size of the data file
- * @param files number of files stored since the last vacuum, including deleted files
- * @param deleted number of files that were deleted or overwritten
- * @param revision number of vacuums so far
- * @param modifiedEpochSeconds time of the last write
- * @param tiered whether the data is in a remote tier
+ * @param info the server's report
  */
-public record VolumeReplica(
-        StorageServer server,
-        DiskType diskType,
-        long bytes,
-        long files,
-        long deleted,
-        boolean readOnly,
-        int revision,
-        long modifiedEpochSeconds,
-        boolean tiered) {
+public record VolumeReplica(StorageServer server, DiskType diskType, VolumeInformationMessage info) {
+    public VolumeId volume() {
+        return new VolumeId(info.getId());
+    }
+
+    public ServerAddress address() {
+        return server.address();
+    }
+
+    /** Returns the size of the data file. */
+    public long bytes() {
+        return info.getSize();
+    }
+
+    /** Returns the number of files stored since the last vacuum, including deleted files. */
+    public long files() {
+        return info.getFileCount();
+    }
+
+    /** Returns the number of files that were neither deleted nor overwritten. */
     public long liveFiles() {
-        return Math.max(0, files - deleted);
+        return Math.max(0, files() - info.getDeleteCount());
+    }
+
+    public boolean readOnly() {
+        return info.getReadOnly();
+    }
+
+    /** Returns the time of the last write. */
+    public long modifiedEpochSeconds() {
+        return info.getModifiedAtSecond();
+    }
+
+    /** Returns whether the data is in a remote tier. */
+    public boolean tiered() {
+        return !info.getRemoteStorageName().isEmpty();
     }
 }

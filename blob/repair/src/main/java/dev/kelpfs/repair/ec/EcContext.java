@@ -1,6 +1,8 @@
 package dev.kelpfs.repair.ec;
 
 import dev.kelpfs.core.Backoff;
+import dev.kelpfs.core.Ticker;
+import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.step.Cancellation;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.rpc.RpcChannels;
@@ -24,7 +26,7 @@ public record EcContext(
         RandomGenerator random,
         Master master,
         BooleanSupplier mayContinue,
-        Sleeper sleeper,
+        Ticker ticker,
         Consumer<String> progress,
         long bytesPerSecond,
         Cancellation cancellation) {
@@ -37,19 +39,14 @@ public record EcContext(
             RandomGenerator random,
             Master master,
             BooleanSupplier mayContinue,
-            Sleeper sleeper,
+            Ticker ticker,
             Consumer<String> progress) {
-        this(channels, random, master, mayContinue, sleeper, progress, 0, new Cancellation());
+        this(channels, random, master, mayContinue, ticker, progress, 0, new Cancellation());
     }
 
     /** Fetches the cluster state from the master. */
     public interface Master {
-        EcCluster cluster() throws StepFailedException;
-    }
-
-    /** Sleeps for a given duration. */
-    public interface Sleeper {
-        void sleep(Duration time) throws InterruptedException;
+        ClusterView cluster() throws StepFailedException;
     }
 
     /** Throws if the admin lock may have been lost. */
@@ -64,11 +61,11 @@ public record EcContext(
      *
      * @param what completes the message "timed out waiting for the master to see ..."
      */
-    EcCluster await(String what, Predicate<EcCluster> condition) throws StepFailedException, InterruptedException {
+    ClusterView await(String what, Predicate<ClusterView> condition) throws StepFailedException, InterruptedException {
         for (int attempt = 0; attempt < MAX_POLLS; attempt++) {
-            EcCluster now = master.cluster();
+            ClusterView now = master.cluster();
             if (condition.test(now)) return now;
-            sleeper.sleep(BACKOFF.after(attempt + 1));
+            ticker.sleep(BACKOFF.after(attempt + 1));
         }
         throw new StepFailedException("timed out waiting for the master to see " + what + "; check the server logs");
     }

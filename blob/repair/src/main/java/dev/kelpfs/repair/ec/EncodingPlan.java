@@ -5,13 +5,15 @@ import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeReplica;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.ShardPlacement.Move;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -30,21 +32,21 @@ public record EncodingPlan(
      *
      * @param id a volume that has replicas in this cluster
      */
-    public static EncodingPlan of(EcCluster cluster, VolumeId id, ShardRatio ratio) {
-        List<PlainReplica> replicas = Objects.requireNonNull(cluster.plain().get(id));
-        List<EcServer> holders = cluster.servers().stream()
+    public static EncodingPlan of(ClusterView cluster, VolumeId id, ShardRatio ratio) {
+        List<VolumeReplica> replicas = cluster.replicas(id);
+        List<StorageServer> holders = cluster.servers().stream()
                 .filter(server ->
-                        replicas.stream().anyMatch(replica -> replica.server().equals(server.address())))
+                        replicas.stream().anyMatch(replica -> replica.address().equals(server.address())))
                 .toList();
         ServerAddress source = holders.stream()
-                .max(Comparator.comparingLong(EcServer::freeShards))
+                .max(Comparator.comparingLong(StorageServer::freeShards))
                 .orElseThrow()
                 .address();
-        VolumeInformationMessage volume = replicas.getFirst().volume();
+        VolumeInformationMessage volume = replicas.getFirst().info();
         VolumeShards result = new VolumeShards(
                 id, new CollectionName(volume.getCollection()), ratio, 0, Map.of(source, ratio.allBits()), Set.of());
         List<Move> moves = ShardPlacement.moves(result, cluster.servers());
-        for (Move move : moves) result = result.after(move);
+        for (Move move : moves) result = result.moved(move.shard(), move.from(), move.to());
         FaultTolerance before =
                 FaultTolerance.ofReplicas(holders, ReplicaPlacement.fromByte((byte) volume.getReplicaPlacement()));
         return new EncodingPlan(source, moves, result, before, FaultTolerance.ofShards(result, cluster.servers()));

@@ -1,7 +1,7 @@
 package dev.kelpfs.repair.ec;
 
 import dev.kelpfs.core.ShardRatio;
-import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
+import dev.kelpfs.repair.cluster.VolumeReplica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -31,14 +31,14 @@ public record EncodingPolicy(Function<String, Optional<ShardRatio>> ratios, doub
      *
      * @param sizeLimitBytes the volume size limit
      */
-    public Optional<ShardRatio> ratio(List<PlainReplica> replicas, long sizeLimitBytes, long nowEpochSeconds) {
+    public Optional<ShardRatio> ratio(List<VolumeReplica> replicas, long sizeLimitBytes, long nowEpochSeconds) {
         boolean isDue = replicas.stream()
-                .map(PlainReplica::volume)
+                .map(VolumeReplica::info)
                 .allMatch(replica -> replica.getTtl() == 0
                         && replica.getRemoteStorageName().isEmpty()
                         && replica.getFileCount() > replica.getDeleteCount()
                         && replica.getSize() >= sizeLimitBytes / PERCENT * fullPercent
                         && nowEpochSeconds - replica.getModifiedAtSecond() >= quietFor.toSeconds());
-        return isDue ? ratios.apply(replicas.getFirst().volume().getCollection()) : Optional.empty();
+        return isDue ? ratios.apply(replicas.getFirst().info().getCollection()) : Optional.empty();
     }
 }

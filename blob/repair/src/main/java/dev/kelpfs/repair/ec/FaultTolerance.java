@@ -1,6 +1,8 @@
 package dev.kelpfs.repair.ec;
 
 import dev.kelpfs.core.ReplicaPlacement;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -19,32 +21,33 @@ public record FaultTolerance(int servers, int racks, int dataCenters) {
      *
      * @param placement the volume's replication setting, used as a lower bound because some replicas may be offline
      */
-    static FaultTolerance ofReplicas(Collection<EcServer> holders, ReplicaPlacement placement) {
+    static FaultTolerance ofReplicas(Collection<StorageServer> holders, ReplicaPlacement placement) {
         return new FaultTolerance(
-                Math.max(groups(holders, EcServer::toString), placement.replicaCount()) - 1,
+                Math.max(groups(holders, StorageServer::toString), placement.replicaCount()) - 1,
                 Math.max(
-                        groups(holders, EcServer::rackName) - 1, placement.otherRacks() + placement.otherDataCenters()),
-                Math.max(groups(holders, EcServer::dataCenter) - 1, placement.otherDataCenters()));
+                        groups(holders, StorageServer::rackName) - 1,
+                        placement.otherRacks() + placement.otherDataCenters()),
+                Math.max(groups(holders, StorageServer::dataCenter) - 1, placement.otherDataCenters()));
     }
 
-    private static int groups(Collection<EcServer> servers, Function<EcServer, String> group) {
+    private static int groups(Collection<StorageServer> servers, Function<StorageServer, String> group) {
         return (int) servers.stream().map(group).distinct().count();
     }
 
     /**
      * Computes the tolerance of an erasure-coded volume, which needs as many surviving shards as it has data shards.
      */
-    static FaultTolerance ofShards(VolumeShards volume, Collection<EcServer> servers) {
+    static FaultTolerance ofShards(VolumeShards volume, Collection<StorageServer> servers) {
         return new FaultTolerance(
-                toleratedFailures(volume, servers, EcServer::toString),
-                toleratedFailures(volume, servers, EcServer::rackName),
-                toleratedFailures(volume, servers, EcServer::dataCenter));
+                toleratedFailures(volume, servers, StorageServer::toString),
+                toleratedFailures(volume, servers, StorageServer::rackName),
+                toleratedFailures(volume, servers, StorageServer::dataCenter));
     }
 
     private static int toleratedFailures(
-            VolumeShards volume, Collection<EcServer> servers, Function<EcServer, String> group) {
+            VolumeShards volume, Collection<StorageServer> servers, Function<StorageServer, String> group) {
         Map<String, Integer> shards = new HashMap<>();
-        for (EcServer server : servers)
+        for (StorageServer server : servers)
             shards.merge(group.apply(server), Integer.bitCount(volume.on(server.address())), Integer::sum);
         List<Integer> largestFirst = new ArrayList<>(shards.values());
         largestFirst.sort(Collections.reverseOrder());

@@ -3,6 +3,7 @@ package dev.kelpfs.repair.ec;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.kelp.EncodedVolume;

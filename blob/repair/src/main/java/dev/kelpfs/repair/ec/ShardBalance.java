@@ -1,6 +1,9 @@
 package dev.kelpfs.repair.ec;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.ShardPlacement.Move;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +24,7 @@ import java.util.function.Predicate;
  * complete. Has no side effects. Single use.
  */
 public final class ShardBalance {
-    private final Map<ServerAddress, EcServer> servers = new LinkedHashMap<>();
+    private final Map<ServerAddress, StorageServer> servers = new LinkedHashMap<>();
     private final Map<VolumeShards, Steps> steps = new LinkedHashMap<>();
     private final Map<VolumeShards, VolumeShards> after = new HashMap<>();
 
@@ -57,7 +60,7 @@ public final class ShardBalance {
         }
     }
 
-    private ShardBalance(EcCluster cluster) {
+    private ShardBalance(ClusterView cluster) {
         cluster.servers().forEach(server -> servers.put(server.address(), server));
     }
 
@@ -66,7 +69,7 @@ public final class ShardBalance {
      *
      * @return the steps for each volume that needs changes
      */
-    public static List<Steps> plan(EcCluster cluster, Predicate<VolumeShards> selected) {
+    public static List<Steps> plan(ClusterView cluster, Predicate<VolumeShards> selected) {
         ShardBalance balance = new ShardBalance(cluster);
         cluster.ecVolumes().values().stream().filter(selected).forEach(balance::spread);
         while (balance.moveToEmptierServer()) {
@@ -80,7 +83,8 @@ public final class ShardBalance {
         VolumeShards deduplicated = volume;
         for (Map.Entry<ServerAddress, Integer> extra : surplus.entrySet()) {
             deduplicated = deduplicated.with(extra.getKey(), deduplicated.on(extra.getKey()) & ~extra.getValue());
-            servers.computeIfPresent(extra.getKey(), (_, server) -> server.with(-Integer.bitCount(extra.getValue())));
+            servers.computeIfPresent(
+                    extra.getKey(), (_, server) -> server.plusShards(-Integer.bitCount(extra.getValue())));
         }
         List<Move> moves = new ArrayList<>();
         List<ServerAddress> outdated = volume.outdated().stream()
@@ -94,9 +98,9 @@ public final class ShardBalance {
 
     private void add(Steps plan, Move move) {
         plan.moves.add(move);
-        after.computeIfPresent(plan.volume, (_, now) -> now.after(move));
-        servers.computeIfPresent(move.from(), (_, server) -> server.with(-1));
-        servers.computeIfPresent(move.to(), (_, server) -> server.with(1));
+        after.computeIfPresent(plan.volume, (_, now) -> now.moved(move.shard(), move.from(), move.to()));
+        servers.computeIfPresent(move.from(), (_, server) -> server.plusShards(-1));
+        servers.computeIfPresent(move.to(), (_, server) -> server.plusShards(1));
     }
 
     /** Finds duplicate shards, keeping the copy on the server with the fewest shards of the volume. */
@@ -124,12 +128,13 @@ public final class ShardBalance {
      * failure domains does not get worse.
      */
     private boolean moveToEmptierServer() {
-        List<EcServer> byUsage = servers.values().stream()
-                .sorted(Comparator.comparingDouble(EcServer::usage).thenComparing(EcServer::toString))
+        List<StorageServer> byUsage = servers.values().stream()
+                .sorted(Comparator.comparingDouble(StorageServer::shardUsage).thenComparing(StorageServer::toString))
                 .toList();
-        for (EcServer from : byUsage.reversed()) {
-            for (EcServer to : byUsage) {
-                if (to.freeShards() < 1 || to.with(1).usage() > from.with(-1).usage()) break;
+        for (StorageServer from : byUsage.reversed()) {
+            for (StorageServer to : byUsage) {
+                if (to.freeShards() < 1
+                        || to.plusShards(1).shardUsage() > from.plusShards(-1).shardUsage()) break;
                 for (Steps plan : steps.values()) {
                     Optional<Move> move = move(Objects.requireNonNull(after.get(plan.volume)), from, to);
                     if (move.isEmpty()) continue;
@@ -141,27 +146,28 @@ public final class ShardBalance {
         return false;
     }
 
-    private Optional<Move> move(VolumeShards volume, EcServer from, EcServer to) {
+    private Optional<Move> move(VolumeShards volume, StorageServer from, StorageServer to) {
         int sourceShards = volume.on(from.address());
         int shard = Integer.SIZE - 1 - Integer.numberOfLeadingZeros(sourceShards & ~volume.on(to.address()));
         boolean allowed = shard >= 0
                 && Integer.bitCount(volume.on(to.address())) < Integer.bitCount(sourceShards)
-                && preservesSpread(volume, from, to, EcServer::dataCenter)
-                && preservesSpread(volume, from, to, EcServer::rackName);
+                && preservesSpread(volume, from, to, StorageServer::dataCenter)
+                && preservesSpread(volume, from, to, StorageServer::rackName);
         return allowed ? Optional.of(new Move(shard, from.address(), to.address())) : Optional.empty();
     }
 
     /** Returns whether moving one shard keeps the volume at least as well spread across the given failure domain. */
-    private boolean preservesSpread(VolumeShards volume, EcServer from, EcServer to, Function<EcServer, String> group) {
+    private boolean preservesSpread(
+            VolumeShards volume, StorageServer from, StorageServer to, Function<StorageServer, String> group) {
         String old = group.apply(from);
         String target = group.apply(to);
         return old.equals(target) || count(volume, target, group) < count(volume, old, group);
     }
 
-    private int count(VolumeShards volume, String name, Function<EcServer, String> group) {
+    private int count(VolumeShards volume, String name, Function<StorageServer, String> group) {
         int count = 0;
         for (Map.Entry<ServerAddress, Integer> holder : volume.shards().entrySet()) {
-            EcServer server = servers.get(holder.getKey());
+            StorageServer server = servers.get(holder.getKey());
             if (server != null && group.apply(server).equals(name)) count += Integer.bitCount(holder.getValue());
         }
         return count;

@@ -2,6 +2,8 @@ package dev.kelpfs.repair.ec;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
 import java.util.HashMap;
 import java.util.Map;
@@ -21,7 +23,7 @@ public final class ShardBalancing {
      * @param selected the volumes to check
      * @return the resulting cluster state
      */
-    public EcCluster mountLeftovers(EcCluster cluster, Predicate<VolumeShards> selected)
+    public ClusterView mountLeftovers(ClusterView cluster, Predicate<VolumeShards> selected)
             throws StepFailedException, InterruptedException {
         context.requireLock();
         Map<VolumeId, Map<ServerAddress, Integer>> found = new HashMap<>();

@@ -1,6 +1,7 @@
 package dev.kelpfs.repair.ec;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.ShardPlacement.Move;
 import dev.kelpfs.repair.step.StepFailedException;
 import java.util.LinkedHashMap;

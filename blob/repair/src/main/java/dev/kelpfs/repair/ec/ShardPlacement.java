@@ -1,6 +1,8 @@
 package dev.kelpfs.repair.ec;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -23,7 +25,7 @@ public final class ShardPlacement {
      *
      * @param servers all servers that may hold shards; any other server is drained
      */
-    static List<Move> moves(VolumeShards volume, List<EcServer> servers) {
+    static List<Move> moves(VolumeShards volume, List<StorageServer> servers) {
         Map<ServerAddress, Integer> shares = shares(Integer.bitCount(volume.present()), volume, servers);
         List<Move> moves = new ArrayList<>();
         Map<ServerAddress, Integer> missing = new HashMap<>();
@@ -50,10 +52,11 @@ public final class ShardPlacement {
     }
 
     /** Returns how many shards each server should hold, omitting servers with none. */
-    static Map<ServerAddress, Integer> shares(int shards, VolumeShards volume, List<EcServer> servers) {
+    static Map<ServerAddress, Integer> shares(int shards, VolumeShards volume, List<StorageServer> servers) {
         Shares shares = new Shares(volume);
         for (int i = 0; i < shards; i++) {
-            Optional<EcServer> next = servers.stream().filter(shares::hasSpace).min(shares.order());
+            Optional<StorageServer> next =
+                    servers.stream().filter(shares::hasSpace).min(shares.order());
             if (next.isEmpty()) break;
             shares.add(next.get());
         }
@@ -71,26 +74,26 @@ public final class ShardPlacement {
             this.volume = volume;
         }
 
-        boolean hasSpace(EcServer server) {
+        boolean hasSpace(StorageServer server) {
             return share(server) < server.freeShards() + Integer.bitCount(volume.on(server.address()));
         }
 
-        private int share(EcServer server) {
+        private int share(StorageServer server) {
             return byServer.getOrDefault(server.address(), 0);
         }
 
-        Comparator<EcServer> order() {
-            return Comparator.<EcServer, Boolean>comparing(
+        Comparator<StorageServer> order() {
+            return Comparator.<StorageServer, Boolean>comparing(
                             server -> share(server) >= volume.ratio().parity())
                     .thenComparing(server -> byDataCenter.getOrDefault(server.dataCenter(), 0))
                     .thenComparing(server -> byRack.getOrDefault(server.rackName(), 0))
                     .thenComparingInt(this::share)
                     .thenComparing(server -> share(server) >= Integer.bitCount(volume.on(server.address())))
-                    .thenComparing(EcServer::freeShards, Comparator.reverseOrder())
-                    .thenComparing(EcServer::toString);
+                    .thenComparing(StorageServer::freeShards, Comparator.reverseOrder())
+                    .thenComparing(StorageServer::toString);
         }
 
-        void add(EcServer server) {
+        void add(StorageServer server) {
             byServer.merge(server.address(), 1, Integer::sum);
             byRack.merge(server.rackName(), 1, Integer::sum);
             byDataCenter.merge(server.dataCenter(), 1, Integer::sum);

@@ -1,6 +1,9 @@
 package dev.kelpfs.repair.ec;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +21,7 @@ public final class ShardRebuild {
      *
      * @throws StepFailedException on failure; rebuilt shards are kept, and a retry resumes where this attempt stopped
      */
-    public void rebuild(EcCluster cluster, VolumeShards known) throws StepFailedException, InterruptedException {
+    public void rebuild(ClusterView cluster, VolumeShards known) throws StepFailedException, InterruptedException {
         context.requireLock();
         if (known.missing() == 0) return;
         EcCalls calls = new EcCalls(context, known.id(), known.collection());
@@ -56,9 +59,9 @@ public final class ShardRebuild {
      * Recovers shards that a server has but does not serve because their index is lost, by fetching the index from
      * another server.
      */
-    private VolumeShards withUnservedShards(EcCluster cluster, VolumeShards known, EcCalls calls) {
+    private VolumeShards withUnservedShards(ClusterView cluster, VolumeShards known, EcCalls calls) {
         VolumeShards volume = known;
-        for (EcServer server : cluster.servers()) {
+        for (StorageServer server : cluster.servers()) {
             int found = calls.mountWithoutIndex(server.address()) & ~volume.present();
             if (found == 0) continue;
             context.progress()

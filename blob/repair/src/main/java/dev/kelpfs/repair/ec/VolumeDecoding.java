@@ -3,12 +3,15 @@ package dev.kelpfs.repair.ec;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeReplica;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.ShardedVolumeCheck;
 import dev.kelpfs.repair.step.StepFailedException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 /** Converts an erasure-coded volume back to a regular volume. */
 public final class VolumeDecoding {
@@ -26,7 +29,7 @@ public final class VolumeDecoding {
      */
     public void decode(VolumeId id) throws StepFailedException, InterruptedException {
         context.requireLock();
-        EcCluster cluster = withUnmountedShards(context.master().cluster(), id);
+        ClusterView cluster = withUnmountedShards(context.master().cluster(), id);
         VolumeShards volume = cluster.ecVolumes().get(id);
         if (volume == null) {
             throw new StepFailedException(
@@ -38,7 +41,7 @@ public final class VolumeDecoding {
         }
         EcCalls calls = new EcCalls(context, id, volume.collection());
         ShardedVolumeCheck check = new ShardedVolumeCheck(context.channels(), context.random());
-        List<EcCluster.PlainReplica> plain = cluster.plain().getOrDefault(id, List.of());
+        List<VolumeReplica> plain = cluster.replicas(id);
         if (plain.isEmpty()) {
             if (!decodeOnOneServer(calls, volume)) {
                 context.requireLock();
@@ -52,21 +55,20 @@ public final class VolumeDecoding {
                 throw new StepFailedException(volume + " has " + plain.size()
                         + " regular replicas in addition to its shards; remove the older ones");
             }
-            calls.markDeletable(plain.getFirst().server());
+            calls.markDeletable(plain.getFirst().address());
             check.replayDeletions(
                     id,
                     volume.collection(),
                     volume.shards().keySet(),
-                    plain.getFirst().server());
+                    plain.getFirst().address());
             for (ServerAddress holder : volume.shards().keySet()) {
                 check.requireAllInReplica(
-                        id, volume.collection(), plain.getFirst().server(), holder);
+                        id, volume.collection(), plain.getFirst().address(), holder);
             }
         }
-        EcCluster withDecoded =
+        ClusterView withDecoded =
                 context.await("the decoded volume " + id, now -> now.plain().containsKey(id));
-        ServerAddress target =
-                Objects.requireNonNull(withDecoded.plain().get(id)).getFirst().server();
+        ServerAddress target = withDecoded.replicas(id).getFirst().address();
         context.requireLock();
         for (ServerAddress holder : volume.shards().keySet()) calls.unmountShards(holder, EcCalls.ANY_SHARD);
         // From here on, deletions go to the new volume rather than the shards.
@@ -80,14 +82,14 @@ public final class VolumeDecoding {
     }
 
     /** Remounts shards that an interrupted earlier run left unmounted, so that this run can resume. */
-    private EcCluster withUnmountedShards(EcCluster cluster, VolumeId id)
+    private ClusterView withUnmountedShards(ClusterView cluster, VolumeId id)
             throws StepFailedException, InterruptedException {
         if (cluster.ecVolumes().containsKey(id) || !cluster.plain().containsKey(id)) return cluster;
         CollectionName collection =
-                new CollectionName(cluster.plain().get(id).getFirst().volume().getCollection());
+                new CollectionName(cluster.replicas(id).getFirst().info().getCollection());
         EcCalls calls = new EcCalls(context, id, collection);
         Map<ServerAddress, Integer> found = new HashMap<>();
-        for (EcServer server : cluster.servers()) found.put(server.address(), calls.mountAll(server.address()));
+        for (StorageServer server : cluster.servers()) found.put(server.address(), calls.mountAll(server.address()));
         found.values().removeIf(shards -> shards == 0);
         if (found.isEmpty()) return cluster;
         return context.await(

@@ -4,7 +4,10 @@ import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster.PlainReplica;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeReplica;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.ShardedVolumeCheck;
 import dev.kelpfs.repair.step.StepFailedException;
@@ -19,10 +22,10 @@ import java.util.List;
  */
 public final class VolumeEncoding {
     private final EcContext context;
-    private final EcCluster cluster;
+    private final ClusterView cluster;
     private final VolumeId id;
     private final ShardRatio ratio;
-    private final List<PlainReplica> replicas;
+    private final List<VolumeReplica> replicas;
     private final EcCalls calls;
     private final ShardedVolumeCheck check;
 
@@ -42,9 +45,9 @@ public final class VolumeEncoding {
                             ? "volume " + id + " is already erasure-coded"
                             : "no volume with id " + id + "; run volume.list to list volumes");
         }
-        this.replicas = cluster.plain().get(id);
+        this.replicas = cluster.replicas(id);
         this.calls = new EcCalls(
-                context, id, new CollectionName(replicas.getFirst().volume().getCollection()));
+                context, id, new CollectionName(replicas.getFirst().info().getCollection()));
         this.check = new ShardedVolumeCheck(context.channels(), context.random());
     }
 
@@ -69,17 +72,17 @@ public final class VolumeEncoding {
         if (old != null) {
             for (ServerAddress holder : old.shards().keySet()) {
                 check.requireAllInReplica(
-                        id, calls.collection(), replicas.getFirst().server(), holder);
+                        id, calls.collection(), replicas.getFirst().address(), holder);
             }
         }
         EncodingPlan plan = EncodingPlan.of(cluster, id, ratio);
         boolean encoded = false;
         try {
-            for (PlainReplica replica : replicas) calls.markReadOnly(replica.server());
+            for (VolumeReplica replica : replicas) calls.markReadOnly(replica.address());
             reconcileReplicas();
             context.requireLock();
             // Delete any old shards, including unmounted leftovers from interrupted runs.
-            for (EcServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
+            for (StorageServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
             encode(plan);
             verifyShards(plan.source());
             encoded = true;
@@ -91,12 +94,12 @@ public final class VolumeEncoding {
     }
 
     private List<ServerAddress> addresses() {
-        return replicas.stream().map(PlainReplica::server).toList();
+        return replicas.stream().map(VolumeReplica::address).toList();
     }
 
     private void removeReplicas() throws StepFailedException {
         context.requireLock();
-        for (PlainReplica replica : replicas) calls.deleteReplica(replica.server());
+        for (VolumeReplica replica : replicas) calls.deleteReplica(replica.address());
         context.progress().accept("volume " + id + " is now erasure-coded");
     }
 
@@ -106,7 +109,7 @@ public final class VolumeEncoding {
      */
     private void requireCustomRatioSupport() throws StepFailedException {
         EncodingCalls encodings = new EncodingCalls(context.channels());
-        for (EcServer server : cluster.servers()) {
+        for (StorageServer server : cluster.servers()) {
             if (encodings.list(server.address()).isPresent()) continue;
             throw new StepFailedException(server + " is not a Kelp server and supports only the " + ShardRatio.DEFAULT
                     + " ratio; replace it, or use that ratio for volume " + id);
@@ -159,7 +162,7 @@ public final class VolumeEncoding {
         // Prefer a server that had no replica, so that the scrub also verifies a copied index.
         ServerAddress reader = volume.shards().keySet().stream()
                 .filter(server ->
-                        replicas.stream().noneMatch(replica -> replica.server().equals(server)))
+                        replicas.stream().noneMatch(replica -> replica.address().equals(server)))
                 .findFirst()
                 .orElse(source);
         ScrubEcVolumeResponse found = calls.scrub(reader);
@@ -177,9 +180,9 @@ public final class VolumeEncoding {
     private void rollBack() {
         try {
             context.requireLock();
-            for (EcServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
-            for (PlainReplica replica : replicas) {
-                if (!replica.volume().getReadOnly()) calls.markWritable(replica.server());
+            for (StorageServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
+            for (VolumeReplica replica : replicas) {
+                if (!replica.info().getReadOnly()) calls.markWritable(replica.address());
             }
         } catch (StepFailedException e) {
             context.progress()

@@ -1,6 +1,7 @@
 package dev.kelpfs.repair.step;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.ServerAddress;
@@ -38,6 +39,8 @@ public final class VolumeIdCollisions {
     private static final int CONCLUSIVE_MISMATCHES = 2;
     /** The prefix of a data file that shard 0 holds at the same offsets, whatever the ratio and the volume size. */
     private static final long FIRST_BLOCK_BYTES = 1 << 20;
+
+    private static final String NO_COMMON_FILE = "they have no file in common";
 
     private final VolumeServers servers;
     private final RandomGenerator random;
@@ -98,27 +101,53 @@ public final class VolumeIdCollisions {
     }
 
     /**
-     * Checks that shards were encoded from the same volume as a regular replica. Only files in the first MiB of the
-     * shards are compared, and only if one of the holders has shard 0.
+     * Like {@link #findWithShards}, but throws, and takes only conflicting files for evidence.
      *
      * @throws StepFailedException if they are different volumes
      */
     void requireNoneWithShards(VolumeName volume, ServerAddress plain, Collection<ServerAddress> holders)
             throws StepFailedException {
+        Optional<String> found = compareWithShards(volume, plain, holders, false);
+        if (found.isPresent()) throw rejection(found.get());
+    }
+
+    /**
+     * Checks whether shards were encoded from the same volume as a regular replica. Cookies are compared only for files
+     * in the first MiB of the shards, and only if one of the holders has shard 0.
+     *
+     * @return a description that names both places, or empty if there is no evidence of different volumes
+     * @throws StepFailedException if a server does not respond
+     */
+    public Optional<String> findWithShards(
+            VolumeId id, CollectionName collection, ServerAddress plain, Collection<ServerAddress> holders)
+            throws StepFailedException {
+        return compareWithShards(new VolumeName(collection, id), plain, holders, true);
+    }
+
+    private Optional<String> compareWithShards(
+            VolumeName volume, ServerAddress plain, Collection<ServerAddress> holders, boolean needsCommonFile)
+            throws StepFailedException {
         VolumeId id = volume.id();
+        ServerAddress reader = holders.iterator().next();
         try (RemoteIndex replica = RemoteIndex.fetch(servers, id, plain, random);
-                NeedleIndex shards =
-                        RemoteIndex.ofShards(servers, volume, holders.iterator().next(), random)) {
+                NeedleIndex shards = RemoteIndex.ofShards(servers, volume, reader, random)) {
             NavigableSet<Long> keys = lowest(
                     replica.entries(),
                     key -> hasRecord(shards.find(key))
                             && IndexEntry.offset(shards.find(key)) + NeedleHeader.BYTES <= FIRST_BLOCK_BYTES);
             for (ServerAddress holder : holders) {
-                if (!cookiesDiffer(
+                if (cookiesDiffer(
                         keys, key -> cookieInShard(id, holder, shards.find(key)), key -> cookie(id, replica, key)))
-                    continue;
-                throw rejection(describe(id, plain.http(), "in the shards on " + holder.http(), otherFile(keys)));
+                    return Optional.of(
+                            describe(id, plain.http(), "in the shards on " + holder.http(), otherFile(keys)));
             }
+            boolean isUnrelated = needsCommonFile
+                    && replica.digest().files() > 0
+                    && lowest(replica.entries(), key -> hasRecord(shards.find(key)))
+                            .isEmpty();
+            return isUnrelated
+                    ? Optional.of(describe(id, plain.http(), "in the shards on " + reader.http(), NO_COMMON_FILE))
+                    : Optional.empty();
         }
     }
 
@@ -134,7 +163,7 @@ public final class VolumeIdCollisions {
                     && shared.isEmpty()
                     && neverHadFilesOf(volume, first, second)
                     && neverHadFilesOf(volume, second, first)) {
-                evidence = "they have no file in common";
+                evidence = NO_COMMON_FILE;
             } else {
                 return Optional.empty();
             }

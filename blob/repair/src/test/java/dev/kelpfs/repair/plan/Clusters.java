@@ -9,6 +9,7 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
+import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -38,7 +39,14 @@ final class Clusters {
 
     /** Creates a replica with the given file count and modification time in seconds. */
     static VolumeReplica replica(StorageServer server, long files, long modified) {
-        return new VolumeReplica(server, DiskType.HDD, files * 100, files, 0, false, 0, modified, false);
+        return new VolumeReplica(
+                server,
+                DiskType.HDD,
+                VolumeInformationMessage.newBuilder()
+                        .setSize(files * 100)
+                        .setFileCount(files)
+                        .setModifiedAtSecond(modified)
+                        .build());
     }
 
     static ReplicatedVolume volume(int id, String placement, VolumeReplica... replicas) {

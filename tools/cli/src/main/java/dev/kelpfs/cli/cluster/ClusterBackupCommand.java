@@ -1,7 +1,13 @@
 package dev.kelpfs.cli.cluster;
 
+import dev.kelpfs.admin.ProgressMeter;
+import dev.kelpfs.admin.Reporter;
+import dev.kelpfs.admin.backup.ClusterBackup;
+import dev.kelpfs.admin.backup.SavedCluster;
+import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.tool.ClusterFlags;
 import dev.kelpfs.cli.tool.FilerAccess;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
@@ -14,6 +20,7 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
+import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.volume.ec.ShardBackup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -54,12 +61,13 @@ public final class ClusterBackupCommand {
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, cluster.tls());
                 FilerClient filer = FilerAccess.connect(invocation, tool, FILER.name());
-                SavedCluster saved = SavedCluster.open(invocation.context(), directory(invocation), channels);
-                ShardBackup shards =
-                        ShardBackup.open(saved.shards(), SavedCluster.environment(invocation.context()), channels)) {
-            ClusterVolumes servers = new ClusterVolumes(cluster.masters(), channels);
-            ClusterBackup.Report report =
-                    new ClusterBackup(saved, filer, servers, shards, tool::printMessage, invocation::progress).run();
+                SavedCluster saved =
+                        SavedCluster.open(environment(invocation.context()), directory(invocation), channels);
+                ShardBackup shards = ShardBackup.open(saved.shards(), environment(invocation.context()), channels)) {
+
+            ClusterBackup.Report report = new ClusterBackup(
+                            saved, filer, masters(invocation, cluster, channels), shards, reporter(invocation, tool))
+                    .run();
             invocation.context().out().println(text(format, report));
             return report.isComplete();
         }
@@ -81,6 +89,37 @@ public final class ClusterBackupCommand {
                         .put("volumes", report.volumes())
                         .put("copiedBytes", report.copiedBytes())
                         .put("complete", report.isComplete()));
+        };
+    }
+
+    static MasterRpc masters(Invocation invocation, ClientOptions cluster, RpcChannels channels) {
+        return new MasterRpc(cluster.masters(), channels, invocation.context().ticker(), MasterRpc.SHORT_TIMEOUT);
+    }
+
+    static StoreEnvironment environment(ProcessContext context) {
+        return new StoreEnvironment(
+                context.disk().get(),
+                context.clock(),
+                context.ticker(),
+                context.random().get());
+    }
+
+    static Reporter reporter(Invocation invocation, ToolRun tool) {
+        return new Reporter() {
+            @Override
+            public void message(String text) {
+                invocation.context().out().println(text);
+            }
+
+            @Override
+            public void warning(String text) {
+                tool.printMessage(text);
+            }
+
+            @Override
+            public ProgressMeter progress(String label, String unit) {
+                return invocation.progress(label, unit);
+            }
         };
     }
 }

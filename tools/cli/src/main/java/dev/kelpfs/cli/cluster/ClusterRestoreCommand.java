@@ -1,5 +1,7 @@
 package dev.kelpfs.cli.cluster;
 
+import dev.kelpfs.admin.backup.ClusterRestore;
+import dev.kelpfs.admin.backup.SavedCluster;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.tool.ClusterFlags;
@@ -45,15 +47,17 @@ public final class ClusterRestoreCommand {
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, cluster.tls());
                 FilerClient filer = FilerAccess.connect(invocation, tool, ClusterBackupCommand.FILER.name());
-                SavedCluster saved =
-                        SavedCluster.open(invocation.context(), ClusterBackupCommand.directory(invocation), channels)) {
+                SavedCluster saved = SavedCluster.open(
+                        ClusterBackupCommand.environment(invocation.context()),
+                        ClusterBackupCommand.directory(invocation),
+                        channels)) {
             ClusterRestore restore = new ClusterRestore(
                     saved,
                     filer,
-                    new ClusterVolumes(cluster.masters(), channels),
-                    new VolumeUpload(invocation.context().disk().get(), channels),
-                    invocation.context());
-            return restore.run(invocation.flags().isOn(SKIPS_LOST.name()), tool::printMessage);
+                    ClusterBackupCommand.masters(invocation, cluster, channels),
+                    ClusterBackupCommand.environment(invocation.context()),
+                    ClusterBackupCommand.reporter(invocation, tool));
+            return restore.run(invocation.flags().isOn(SKIPS_LOST.name()));
         }
     }
 }

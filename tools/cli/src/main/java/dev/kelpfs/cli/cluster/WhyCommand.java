@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.cluster;
 
+import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.tool.ClusterAccess;
@@ -24,8 +25,6 @@ import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.Sleeper;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -87,7 +86,7 @@ public final class WhyCommand {
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, tls)) {
             MasterRpc masters = new MasterRpc(
-                    files.masters(), channels, invocation.context().ticker(), Sleeper.sleeping(), MASTER_TIMEOUT);
+                    files.masters(), channels, invocation.context().ticker(), MASTER_TIMEOUT);
             Identities users = StoredIdentities.read(
                     files,
                     invocation.context().clock(),

@@ -1,6 +1,6 @@
 /**
  * Backs up a whole cluster to a directory and restores it into an empty cluster. Start at
- * {@link dev.kelpfs.cli.cluster.SavedCluster}, which describes the directory layout.
+ * {@link dev.kelpfs.admin.backup.SavedCluster}, which describes the directory layout.
  */
 @NullMarked
 package dev.kelpfs.cli.cluster;

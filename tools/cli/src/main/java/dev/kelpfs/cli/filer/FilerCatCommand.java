@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.filer;
 
+import dev.kelpfs.admin.files.OutputFile;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.tool.InvalidArgumentsException;
@@ -7,7 +8,6 @@ import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.fs.OutputFile;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,8 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
@@ -10,12 +13,9 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellContext;
-import dev.kelpfs.shell.ShellOptions;
-import dev.kelpfs.shell.client.Sleeper;
+import dev.kelpfs.shell.parser.ShellLine;
 import dev.kelpfs.shell.progress.ProgressScreen;
-import dev.kelpfs.wire.kelp.HealthRequest;
-import dev.kelpfs.wire.kelp.MastersGrpc;
-import io.grpc.StatusRuntimeException;
+import dev.kelpfs.wire.kelp.ClusterHealth;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,8 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,11 +78,14 @@ final class MaintenanceScripts implements AutoCloseable {
     }
 
     /**
-     * Wraps a script in {@code lock} and {@code unlock}, unless it already contains "lock". Commands that modify the
+     * Wraps a script in {@code lock} and {@code unlock}, unless it runs {@code lock} itself. Commands that modify the
      * cluster require the lock.
      */
-    private static String withLock(String commands) {
-        return commands.contains("lock") ? commands : "lock\n" + commands + "\nunlock\n";
+    static String withLock(String commands) {
+        boolean locks = commands.lines()
+                .flatMap(line -> ShellLine.commands(line).stream())
+                .anyMatch(command -> command.strip().equals("lock"));
+        return locks ? commands : "lock\n" + commands + "\nunlock\n";
     }
 
     private void runIfLeader() throws InterruptedException {
@@ -93,18 +94,18 @@ final class MaintenanceScripts implements AutoCloseable {
 
     private boolean isLeader() {
         try {
-            return MastersGrpc.newBlockingStub(channels.to(master))
-                    .withDeadlineAfter(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    .health(HealthRequest.getDefaultInstance())
-                    .getLeads();
-        } catch (StatusRuntimeException e) {
+            return new MasterRpc(List.of(master), channels, ticker, TIMEOUT)
+                    .health(master)
+                    .filter(ClusterHealth::getLeads)
+                    .isPresent();
+        } catch (ServerCallException e) {
             return false;
         }
     }
 
     private void run() throws InterruptedException {
         PrintStream out = new PrintStream(new LoggingOutputStream(), false, StandardCharsets.UTF_8);
-        ShellOptions options = new ShellOptions(List.of(master), Optional.empty(), "", TIMEOUT, tls);
+        Admin.Options options = new Admin.Options(List.of(master), TIMEOUT, tls);
         ShellContext context = new ShellContext(
                 new ByteArrayInputStream(script.getBytes(StandardCharsets.UTF_8)),
                 out,
@@ -113,7 +114,6 @@ final class MaintenanceScripts implements AutoCloseable {
                 Path.of("."),
                 NAME,
                 ticker,
-                Sleeper.sleeping(),
                 new ProgressScreen(out, () -> false, ticker),
                 random,
                 clock);

@@ -10,6 +10,7 @@ import dev.kelpfs.serving.ServerSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The {@code weed master} command. Source: docs/protocol/command-line.md, weed master. */
 public final class MasterCommand {
@@ -64,7 +65,13 @@ public final class MasterCommand {
     }
 
     static Component component(MasterConfig config) {
-        return new Component("master", ROLE, ServerFactory.master(config), MaintenanceScripts.of(config));
+        return new Component(
+                "master",
+                ROLE,
+                ServerFactory.master(config),
+                Stream.<Component.Companion>concat(
+                                Stream.of(ClusterHealthExport::start), MaintenanceScripts.of(config).stream())
+                        .toList());
     }
 
     static MasterConfig config(ServerSetup setup) throws StartException {

@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.shell;
 
+import dev.kelpfs.admin.Admin;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.FlagWarnings;
@@ -19,8 +20,6 @@ import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellConfiguration;
 import dev.kelpfs.shell.ShellContext;
-import dev.kelpfs.shell.ShellOptions;
-import dev.kelpfs.shell.client.Sleeper;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -76,13 +75,8 @@ public final class WeedShellCommand {
         }
         boolean interactive = context.terminals().isTerminal(Standard.IN)
                 && context.terminals().isTerminal(Standard.OUT);
-        ShellOptions options = new ShellOptions(
-                masters,
-                filer(invocation, configuration),
-                invocation.flags().text("filerGroup"),
-                TIMEOUT,
-                tls,
-                () -> configuration(invocation, "notification"));
+        Admin.Options options = new Admin.Options(
+                masters, filer(invocation, configuration), invocation.flags().text("filerGroup"), TIMEOUT, tls);
         ShellContext shellContext = new ShellContext(
                 context.in(),
                 context.out(),
@@ -91,14 +85,19 @@ public final class WeedShellCommand {
                 context.temporaryDirectory().resolve("weed-shell"),
                 context.detectedHost().get(),
                 context.ticker(),
-                Sleeper.sleeping(),
                 context.progress(),
                 new SecureRandom(),
                 context.clock());
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, tls)) {
-            boolean done = new Shell(options, shellContext, channels, System.getProperty("user.name", "unknown")).run();
+            boolean done = new Shell(
+                            options,
+                            shellContext,
+                            channels,
+                            System.getProperty("user.name", "unknown"),
+                            () -> configuration(invocation, "notification"))
+                    .run();
             // An interactive user has already seen the errors, so exit with 0.
             return done || interactive ? ExitCode.OK : ExitCode.FAILED;
         } catch (IOException e) {

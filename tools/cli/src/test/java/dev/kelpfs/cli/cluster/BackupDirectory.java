@@ -1,15 +1,22 @@
 package dev.kelpfs.cli.cluster;
 
+import dev.kelpfs.admin.backup.ClusterBackup;
+import dev.kelpfs.admin.backup.ClusterRestore;
+import dev.kelpfs.admin.backup.SavedCluster;
+import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.ProcessContext;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.volume.ec.ShardBackup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -23,28 +30,18 @@ record BackupDirectory(Path path) {
         return FilerClient.connect(FilerClientOptions.of(cluster.startFiler().address()));
     }
 
-    private static ProcessContext context() {
+    private static StoreEnvironment environment() {
         ProcessContext fake = new FakeWorld().context();
-        return new ProcessContext(
-                fake.environment(),
-                fake.in(),
-                fake.out(),
-                fake.err(),
-                fake.terminals(),
-                fake.progress(),
-                fake.files(),
-                () -> DISK,
-                fake.clock(),
-                fake.ticker(),
-                fake.random(),
-                fake.home(),
-                fake.temporaryDirectory(),
-                fake.detectedHost(),
-                fake.signals());
+        return new StoreEnvironment(
+                DISK, fake.clock(), fake.ticker(), fake.random().get());
+    }
+
+    private static MasterRpc masters(InProcessCluster cluster, RpcChannels channels) {
+        return new MasterRpc(List.of(cluster.masterAddress()), channels, Ticker.system(), Duration.ZERO);
     }
 
     SavedCluster open(RpcChannels channels) throws IOException {
-        return SavedCluster.open(context(), path, channels);
+        return SavedCluster.open(environment(), path, channels);
     }
 
     /** Result of {@code cluster.backup} and the problems it reported. */
@@ -59,24 +56,14 @@ record BackupDirectory(Path path) {
             InProcessCluster cluster, FilerClient filer, RpcChannels channels, Consumer<String> onProblem)
             throws IOException {
         try (SavedCluster saved = open(channels);
-                ShardBackup shards = ShardBackup.open(saved.shards(), SavedCluster.environment(context()), channels)) {
-            ClusterVolumes servers = new ClusterVolumes(List.of(cluster.masterAddress()), channels);
-            return new ClusterBackup(
-                            saved,
-                            filer,
-                            servers,
-                            shards,
-                            onProblem,
-                            (what, things) -> context().progress().start(what, things, false))
-                    .run();
+                ShardBackup shards = ShardBackup.open(saved.shards(), environment(), channels)) {
+            return new ClusterBackup(saved, filer, masters(cluster, channels), shards, onProblem::accept).run();
         }
     }
 
     boolean restore(InProcessCluster cluster, FilerClient filer, RpcChannels channels) throws IOException {
         try (SavedCluster saved = open(channels)) {
-            ClusterVolumes servers = new ClusterVolumes(List.of(cluster.masterAddress()), channels);
-            return new ClusterRestore(saved, filer, servers, new VolumeUpload(DISK, channels), context())
-                    .run(false, _ -> {});
+            return new ClusterRestore(saved, filer, masters(cluster, channels), environment(), _ -> {}).run(false);
         }
     }
 }

@@ -2,6 +2,8 @@ package dev.kelpfs.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.admin.backup.SavedCluster;
+import dev.kelpfs.admin.health.Problem.Check;
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.client.Placement;
@@ -59,6 +61,7 @@ class CorruptCopiesIT {
                                 + target.address());
                 assertThat(cluster.shell("cluster.check").out())
                         .contains("corrupt file /a/file: chunk " + file.chunk + " on " + target.address());
+                HealthViews.assertAllReport(cluster, Check.CORRUPTION);
                 target.stop();
                 cluster.startStopped();
                 Await.until(

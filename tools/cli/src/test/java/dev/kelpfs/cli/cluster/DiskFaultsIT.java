@@ -3,6 +3,7 @@ package dev.kelpfs.cli.cluster;
 import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.admin.health.Problem.Check;
 import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.ClientOptions;
@@ -146,6 +147,7 @@ class DiskFaultsIT {
                     && check.out().contains("volume server " + faulty.address().http() + ": " + observation)
                     && check.out().contains(detail);
         });
+        HealthViews.assertAllReport(cluster, Check.DISKS);
         assertThat(metrics.scrape(name -> name.equals("SeaweedFS_volumeServer_disk_fault")))
                 .flatExtracting(gauge -> List.copyOf(gauge.getDataPoints()))
                 .singleElement()

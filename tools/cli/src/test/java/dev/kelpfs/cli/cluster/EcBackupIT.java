@@ -2,11 +2,14 @@ package dev.kelpfs.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.admin.backup.SavedCluster;
 import dev.kelpfs.cli.cluster.BackupDirectory.Saved;
-import dev.kelpfs.cli.cluster.ClusterVolumes.EcVolume;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.topology.ClusterTopology;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.ShardRatios;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
@@ -62,12 +65,11 @@ class EcBackupIT {
      * and a plain volume may still be listed briefly after it is deleted.
      */
     private static void awaitShards(InProcessCluster cluster, StoredFiles files, int count) throws Exception {
-        ClusterVolumes servers = new ClusterVolumes(List.of(cluster.masterAddress()), cluster.channels());
-        long volume = Long.parseLong(files.volume());
+        VolumeId volume = VolumeId.parse(files.volume());
         Await.until("the master lists " + count + " shards", Await.MAX_TIMEOUT, () -> {
-            ClusterTopology topology = servers.topology();
-            EcVolume ecVolume = ClusterVolumes.ecVolumes(topology).get(volume);
-            return !ClusterVolumes.holders(topology).containsKey(volume)
+            ClusterView topology = ClusterView.of(cluster.topology(), ShardRatios.DEFAULT);
+            VolumeShards ecVolume = topology.ecVolumes().get(volume);
+            return topology.replicas(volume).isEmpty()
                     && ecVolume != null
                     && ecVolume.shards().values().stream()
                                     .mapToInt(Integer::bitCount)

@@ -7,14 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.cli.cluster.InProcessCluster.Node;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.ShardRatios;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.ec.ShardBalance;
 import dev.kelpfs.repair.ec.ShardBalancing;
 import dev.kelpfs.repair.ec.ShardPlacement;
-import dev.kelpfs.repair.ec.ShardRatios;
-import dev.kelpfs.repair.ec.VolumeShards;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
@@ -121,7 +122,7 @@ class EcDeletionsIT {
                     return view();
                 },
                 () -> true,
-                Thread::sleep,
+                Ticker.system(),
                 _ -> {});
 
         new ShardBalancing(deleting).apply(new ShardBalance.Steps(volume, List.of(), Map.of(), moves));
@@ -148,7 +149,7 @@ class EcDeletionsIT {
         return files.send(method, server.address() + "/" + id, new byte[0]).statusCode();
     }
 
-    private EcCluster view() {
-        return EcCluster.of(cluster.topology(), ShardRatios.DEFAULT);
+    private ClusterView view() {
+        return ClusterView.of(cluster.topology(), ShardRatios.DEFAULT);
     }
 }

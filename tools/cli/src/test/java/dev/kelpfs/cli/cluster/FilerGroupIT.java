@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.admin.health.Problem.Check;
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
 import dev.kelpfs.cli.command.ExitCode;
@@ -109,7 +110,9 @@ class FilerGroupIT {
         assertThat(world.err()).contains("filer " + http(survivor) + " is serving");
 
         Member joiner = filer("d");
-        await("cluster.check", check -> check.succeeded() && check.out().contains(NO_FAILOVER));
+        assertThat(awaitOutput("cluster.check", NO_FAILOVER).succeeded()).isFalse();
+        HealthViews.assertAllReport(cluster, Check.FILERS);
+        await("cluster.filers", ShellResult::succeeded);
         assertThat(read(joiner, "/file")).isEqualTo("/file");
         assertThat(read(joiner, "/later")).isEqualTo("/later");
         assertThatThrownBy(third::start).hasMessageContaining("fenced");

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
+import dev.kelpfs.admin.backup.MovedPaths;
+import dev.kelpfs.admin.backup.SavedCluster;
+import dev.kelpfs.admin.files.MetadataFile;
 import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.FileId;
@@ -18,7 +21,6 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.serving.Server;
-import dev.kelpfs.shell.fs.MetadataFile;
 import dev.kelpfs.sync.backup.Backup;
 import dev.kelpfs.sync.backup.LocalSink;
 import dev.kelpfs.sync.backup.Sink;

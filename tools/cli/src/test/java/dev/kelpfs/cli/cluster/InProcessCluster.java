@@ -3,6 +3,7 @@ package dev.kelpfs.cli.cluster;
 import static dev.kelpfs.filer.cluster.ClusterBuilder.HOST;
 import static java.util.function.UnaryOperator.identity;
 
+import dev.kelpfs.admin.Admin;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
@@ -24,8 +25,6 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellContext;
-import dev.kelpfs.shell.ShellOptions;
-import dev.kelpfs.shell.client.Sleeper;
 import dev.kelpfs.shell.progress.ProgressScreen;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
@@ -51,7 +50,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -298,13 +296,7 @@ public final class InProcessCluster implements AutoCloseable {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         try (RpcChannels channels = new RpcChannels(runtime.rpc())) {
             boolean succeeded = new Shell(
-                            new ShellOptions(
-                                    List.of(master.address()),
-                                    Optional.empty(),
-                                    "",
-                                    Duration.ofSeconds(30),
-                                    ClientTls.NONE,
-                                    () -> Configuration.of(environment)),
+                            new Admin.Options(List.of(master.address()), Duration.ofSeconds(30), ClientTls.NONE),
                             new ShellContext(
                                     new ByteArrayInputStream(line.getBytes(StandardCharsets.UTF_8)),
                                     new PrintStream(out, true),
@@ -313,14 +305,15 @@ public final class InProcessCluster implements AutoCloseable {
                                     directory.resolve("history"),
                                     "test",
                                     Ticker.system(),
-                                    Sleeper.sleeping(),
                                     new ProgressScreen(
                                             new PrintStream(OutputStream.nullOutputStream()),
                                             () -> false,
                                             Ticker.system()),
                                     new SecureRandom(),
                                     InstantSource.system()),
-                            channels)
+                            channels,
+                            "",
+                            () -> Configuration.of(environment))
                     .run();
             return new ShellResult(
                     succeeded, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));

@@ -2,13 +2,14 @@ package dev.kelpfs.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.admin.backup.SavedCluster;
+import dev.kelpfs.admin.backup.SavedMetadata.Revision;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.cli.cluster.BackupDirectory.Saved;
 import dev.kelpfs.cli.cluster.FaultyCalls.CrashPoint;
-import dev.kelpfs.cli.cluster.SavedMetadata.Revision;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.fs.EntryWalk;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.CreateEntryRequest;

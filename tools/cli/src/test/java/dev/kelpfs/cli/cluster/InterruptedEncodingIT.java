@@ -6,18 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.cli.cluster.FaultyCalls.CrashPoint;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
-import dev.kelpfs.repair.ec.EcCluster;
+import dev.kelpfs.repair.cluster.ShardRatios;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.ec.ShardBalance;
 import dev.kelpfs.repair.ec.ShardBalancing;
 import dev.kelpfs.repair.ec.ShardPlacement;
-import dev.kelpfs.repair.ec.ShardRatios;
 import dev.kelpfs.repair.ec.ShardRebuild;
 import dev.kelpfs.repair.ec.VolumeDecoding;
 import dev.kelpfs.repair.ec.VolumeEncoding;
-import dev.kelpfs.repair.ec.VolumeShards;
 import dev.kelpfs.repair.plan.RepairPlanner;
 import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.repair.step.StepFailedException;
@@ -41,7 +41,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -117,16 +116,16 @@ class InterruptedEncodingIT {
             this.random = new Random(seed.value());
         }
 
-        private EcCluster view() {
-            return EcCluster.of(cluster.topology(), ShardRatios.DEFAULT);
+        private ClusterView view() {
+            return ClusterView.of(cluster.topology(), ShardRatios.DEFAULT);
         }
 
         private String holder() {
-            return view().plain().get(id).getFirst().server().http();
+            return view().replicas(id).getFirst().address().http();
         }
 
         private EcContext context(RpcChannels channels) {
-            return new EcContext(channels, cluster.random(), this::view, () -> true, Thread::sleep, _ -> {});
+            return new EcContext(channels, cluster.random(), this::view, () -> true, Ticker.system(), _ -> {});
         }
 
         /**
@@ -184,7 +183,7 @@ class InterruptedEncodingIT {
         }
 
         private void rebuild(EcContext context) throws StepFailedException, InterruptedException {
-            EcCluster now = view();
+            ClusterView now = view();
             new ShardRebuild(context).rebuild(now, now.ecVolumes().get(id));
         }
 
@@ -271,7 +270,7 @@ class InterruptedEncodingIT {
                     cluster.random(),
                     this::view,
                     () -> held.getAndSet(false),
-                    Thread::sleep,
+                    Ticker.system(),
                     _ -> {});
             assertThatThrownBy(() -> new ShardBalancing(losing)
                             .apply(new ShardBalance.Steps(volume, List.of(), Map.of(), List.of(move))))
@@ -307,7 +306,7 @@ class InterruptedEncodingIT {
 
         /** Marks the volume writable. A decode interrupted at its last call leaves this step to the administrator. */
         private void markWritable() {
-            ServerAddress server = view().plain().get(id).getFirst().server();
+            ServerAddress server = view().replicas(id).getFirst().address();
             VolumeServerGrpc.newBlockingStub(cluster.channels().to(server))
                     .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder()
                             .setVolumeId(id.bits())
@@ -318,11 +317,11 @@ class InterruptedEncodingIT {
         private void restoreReplica() throws Exception {
             StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
             Await.until("there are two replicas", Await.MAX_TIMEOUT, () -> {
-                ClusterView now = ClusterView.of(cluster.topology(), Set.of());
+                ClusterView now = ClusterView.of(cluster.topology(), ShardRatios.DEFAULT);
                 for (VolumeStep step :
                         RepairPlanner.plan(now, volume -> volume.id().equals(id)))
                     runner.run(step, () -> true, _ -> {});
-                return view().plain().get(id).size() == 2;
+                return view().replicas(id).size() == 2;
             });
         }
     }

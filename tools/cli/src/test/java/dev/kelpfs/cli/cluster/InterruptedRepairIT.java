@@ -7,6 +7,7 @@ import dev.kelpfs.cli.cluster.FaultyCalls.CrashPoint;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
+import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.plan.RepairPlanner;
@@ -28,7 +29,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -92,12 +92,14 @@ class InterruptedRepairIT {
         }
 
         private ReplicatedVolume volume() {
-            return ClusterView.of(cluster.topology(), Set.of()).volume(id).orElseThrow();
+            return ClusterView.of(cluster.topology(), ShardRatios.DEFAULT)
+                    .volume(id)
+                    .orElseThrow();
         }
 
         private List<VolumeStep> plan() {
             return RepairPlanner.plan(
-                    ClusterView.of(cluster.topology(), Set.of()),
+                    ClusterView.of(cluster.topology(), ShardRatios.DEFAULT),
                     volume -> volume.id().equals(id));
         }
 
@@ -131,7 +133,7 @@ class InterruptedRepairIT {
         private VolumeStep move() {
             ReplicatedVolume volume = volume();
             VolumeReplica replica = volume.replicas().getFirst();
-            StorageServer free = ClusterView.of(cluster.topology(), Set.of()).servers().stream()
+            StorageServer free = ClusterView.of(cluster.topology(), ShardRatios.DEFAULT).servers().stream()
                     .filter(server -> !volume.isOn(server))
                     .findFirst()
                     .orElseThrow();

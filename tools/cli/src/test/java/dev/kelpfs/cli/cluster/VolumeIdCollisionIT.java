@@ -3,6 +3,7 @@ package dev.kelpfs.cli.cluster;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.admin.health.Problem.Check;
 import dev.kelpfs.cli.cluster.InProcessCluster.Node;
 import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
 import dev.kelpfs.testkit.Await;
@@ -101,6 +102,7 @@ class VolumeIdCollisionIT {
                     .singleElement()
                     .asString()
                     .contains(old.server.address(), other.address());
+            HealthViews.assertAllReport(cluster, Check.VOLUME_IDS);
             awaitOutput(cluster, "cluster.repairs", COLLISION);
             assertRejected(
                     cluster,
@@ -150,6 +152,9 @@ class VolumeIdCollisionIT {
             ShellResult encoded = cluster.shell("lock; ec.encode -volumeId=7 -force");
             assertThat(encoded.succeeded()).as(encoded.err()).isTrue();
             Seven later = new Seven(cluster.startServer("new", "r1"), 1, "22222222").create(cluster);
+            awaitOutput(
+                    cluster, "cluster.check", COLLISION, "in the shards on " + old.server.address(), "different files");
+            HealthViews.assertAllReport(cluster, Check.VOLUME_IDS);
             Await.until(
                     "ec.encode sees both",
                     Await.MAX_TIMEOUT,
@@ -158,6 +163,19 @@ class VolumeIdCollisionIT {
                             .contains(COLLISION));
             old.assertReadableAs(7);
             later.assertReadableAs(7);
+        }
+    }
+
+    @Test
+    void reportsShardsAndReplicaWithoutCommonFiles(TestDirectory directory) throws Exception {
+        try (InProcessCluster cluster = new InProcessCluster(directory, InProcessCluster.NO_REPAIR)) {
+            new Seven(cluster.startServer("old", "r1"), 1, "11111111").create(cluster);
+            awaitOutput(cluster, "volume.list", "hdd(volume:1/");
+            assertThat(cluster.shell("lock; ec.encode -volumeId=7 -force").succeeded())
+                    .isTrue();
+            new Seven(cluster.startServer("new", "r1"), 100, "22222222").create(cluster);
+
+            awaitOutput(cluster, "cluster.check", COLLISION, "in the shards on", "no file in common");
         }
     }
 }

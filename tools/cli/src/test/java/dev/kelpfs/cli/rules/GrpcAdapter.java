@@ -1,10 +1,10 @@
 package dev.kelpfs.cli.rules;
 
+import dev.kelpfs.admin.files.MetadataFile;
 import dev.kelpfs.cli.cluster.InProcessCluster;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
-import dev.kelpfs.shell.fs.MetadataFile;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FullEntry;

@@ -1,5 +1,9 @@
 package dev.kelpfs.console.bucket;
 
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.Buckets;
+import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
@@ -30,28 +34,17 @@ public final class SettingsPage {
 
     private final UserStorage storage;
     private final BucketPages.BucketStats stats;
-    private final Commands commands;
+    private final Admin admin;
     private final ExpiryRules expiry;
     private final CorsRules cors;
     private final NotificationRules notifications;
     private final BucketPermissions permissions;
 
-    /** Runs shell commands for settings that the S3 API does not cover. */
-    @FunctionalInterface
-    public interface Commands {
-        /**
-         * Runs a command on behalf of the session's user.
-         *
-         * @throws HttpException if the command fails; carries the reason
-         */
-        void run(LoginSession session, String command);
-    }
-
     public SettingsPage(
-            UserStorage storage, BucketPages.BucketStats stats, Commands commands, BucketPermissions permissions) {
+            UserStorage storage, BucketPages.BucketStats stats, Admin admin, BucketPermissions permissions) {
         this.storage = storage;
         this.stats = stats;
-        this.commands = commands;
+        this.admin = admin;
         this.expiry = new ExpiryRules(storage);
         this.cors = new CorsRules(storage);
         this.notifications = new NotificationRules(storage, permissions.files());
@@ -267,10 +260,7 @@ public final class SettingsPage {
         context.audit(
                 "quota for bucket " + bucket + (Long.parseLong(size) == 0 ? " removed" : " set to " + size + " MiB")
                         + "; previous quota: " + (before.isPresent() ? before.getAsLong() / MIB + " MiB" : "none"));
-        commands.run(
-                context.session(),
-                "s3.bucket.quota -name=" + bucket
-                        + (Long.parseLong(size) == 0 ? " -op=remove" : " -op=set -sizeMB=" + Long.parseLong(size)));
+        change(buckets -> buckets.changeQuota(bucket, _ -> Long.parseLong(size) * MIB));
         return context.done(size.equals("0") ? "Quota removed." : "Quota set to " + size + " MiB.", link(bucket));
     }
 
@@ -283,8 +273,28 @@ public final class SettingsPage {
         String before = permissions.owner(bucket);
         context.audit("owner of bucket " + bucket + " set to " + owner + "; previous owner: "
                 + (before.isEmpty() ? "none" : before));
-        commands.run(context.session(), "s3.bucket.owner -name=" + bucket + " -owner=" + owner);
-        return context.done("Bucket owner set to " + owner + ".", link(bucket));
+        StringBuilder notice = new StringBuilder("Bucket owner set to " + owner);
+        change(buckets -> buckets.change(
+                bucket,
+                Buckets.ownedBy(
+                        owner,
+                        new IdentityFiles(buckets.filer())
+                                .account(owner, warning -> notice.append("; ").append(warning)))));
+        return context.done(notice + ".", link(bucket));
+    }
+
+    @FunctionalInterface
+    private interface BucketChange {
+        void apply(Buckets buckets) throws CommandException, IOException;
+    }
+
+    /** Changes a setting that the S3 API does not cover. */
+    private void change(BucketChange change) throws IOException {
+        try {
+            change.apply(Buckets.of(admin));
+        } catch (CommandException e) {
+            throw new HttpException(409, String.valueOf(e.getMessage()));
+        }
     }
 
     private Response policy(PageContext context) throws IOException {

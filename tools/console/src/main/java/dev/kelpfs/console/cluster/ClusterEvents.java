@@ -1,8 +1,8 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.shell.cluster.Health.DownServer;
-import dev.kelpfs.shell.event.Event;
-import dev.kelpfs.shell.topology.NodeView;
+import dev.kelpfs.admin.audit.Event;
+import dev.kelpfs.admin.health.MasterReports.DownServer;
+import dev.kelpfs.repair.cluster.StorageServer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,11 +26,12 @@ public final class ClusterEvents {
                 events.add(Event.of(now.time(), "the masters are unreachable"));
             return events;
         }
-        if (before.filter(view -> !view.leader().equals(now.leader())).isPresent()) {
+        if (before.filter(view -> !view.leader().isEmpty() && !view.leader().equals(now.leader()))
+                .isPresent()) {
             events.add(Event.of(now.time(), "master " + now.leader() + " is now the leader"));
         }
         Set<String> downBefore = before.map(ClusterEvents::down).orElse(Set.of());
-        for (DownServer server : now.health().down()) {
+        for (DownServer server : now.masters().down()) {
             // Use the master's timestamp, so that every console, even after a restart, produces the same event.
             if (!downBefore.contains(server.server())) {
                 events.add(Event.of(
@@ -39,19 +40,18 @@ public final class ClusterEvents {
                                 + (server.volumes() == 1 ? " volume" : " volumes")));
             }
         }
-        Set<String> connected = now.topology().nodes().map(NodeView::id).collect(Collectors.toSet());
+        Set<String> connected =
+                now.topology().servers().stream().map(StorageServer::id).collect(Collectors.toSet());
         downBefore.stream()
                 .filter(connected::contains)
                 .sorted()
                 .forEach(server -> events.add(Event.of(now.time(), "volume server " + server + " is back online")));
-        int underReplicatedBefore =
-                before.map(view -> view.underReplicated().size()).orElse(0);
-        if (underReplicatedBefore > 0 && now.underReplicated().isEmpty())
+        if (before.filter(ClusterStatus::isUnderReplicated).isPresent() && !now.isUnderReplicated())
             events.add(Event.of(now.time(), "all volumes are fully replicated again"));
         return events;
     }
 
     private static Set<String> down(ClusterStatus view) {
-        return view.health().down().stream().map(DownServer::server).collect(Collectors.toSet());
+        return view.masters().down().stream().map(DownServer::server).collect(Collectors.toSet());
     }
 }

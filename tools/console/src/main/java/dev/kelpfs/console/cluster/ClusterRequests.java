@@ -1,19 +1,16 @@
 package dev.kelpfs.console.cluster;
 
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.Members;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.http.HttpException;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.RequestTotals;
 import dev.kelpfs.serving.RequestTotalsService;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.cluster.Members;
-import dev.kelpfs.shell.topology.NodeView;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Collects request totals from client-facing servers: filers and S3 gateways, or volume servers if there are none. */
 public final class ClusterRequests {
@@ -46,18 +43,9 @@ public final class ClusterRequests {
     private List<ServerAddress> servers() {
         List<ServerAddress> servers = new ArrayList<>();
         try {
-            for (String kind : List.of("filer", "s3")) {
-                for (Members.Member member : Members.of(masters, kind, ""))
-                    servers.add(ServerAddress.parse(member.address()));
-            }
-            if (servers.isEmpty())
-                cluster.view()
-                        .topology()
-                        .nodes()
-                        .map(NodeView::server)
-                        .flatMap(Optional::stream)
-                        .forEach(servers::add);
-        } catch (ServerCallException | HttpException | IllegalArgumentException e) {
+            for (String kind : List.of("filer", "s3")) servers.addAll(Members.addresses(masters, kind, ""));
+            if (servers.isEmpty()) cluster.view().topology().servers().forEach(server -> servers.add(server.address()));
+        } catch (ServerCallException e) {
             return List.of();
         }
         return servers.stream().limit(MAX_SERVERS).toList();

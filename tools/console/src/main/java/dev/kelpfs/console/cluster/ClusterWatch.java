@@ -1,14 +1,14 @@
 package dev.kelpfs.console.cluster;
 
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.health.Health;
+import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.console.history.ChartMetric;
-import dev.kelpfs.http.HttpException;
+import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.serving.ServerEnvironment;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.client.VolumeServerRpc;
-import dev.kelpfs.shell.cluster.Health;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,20 +46,18 @@ public final class ClusterWatch {
     /** Latency of the last refresh. */
     private volatile Duration latency = Duration.ZERO;
 
-    private volatile Map<String, Long> sizes = Map.of();
+    private volatile Map<String, CollectionTotals> sizes = Map.of();
     private final AtomicLong statesNanos = new AtomicLong();
     private final AtomicBoolean hasStates = new AtomicBoolean();
 
-    public ClusterWatch(MasterRpc masters, VolumeServerRpc volumeServers, ServerEnvironment environment) {
+    public ClusterWatch(MasterRpc masters, ServerEnvironment environment) {
         this.masters = masters;
-        this.servers = new ServerStates(volumeServers);
+        this.servers = new ServerStates(masters.servers());
         this.environment = environment;
     }
 
     /**
      * Returns the current state, or the last known state along with the reason the refresh failed.
-     *
-     * @throws HttpException 503 if no master has ever responded
      */
     public ClusterStatus view() {
         ClusterStatus cached = last;
@@ -76,10 +74,8 @@ public final class ClusterWatch {
             // The latency of a failed call is no indication of cluster size.
             latency = now.failure().isEmpty() ? environment.ticker().since(startNanos) : Duration.ZERO;
             last = now;
-            if (now.failure().isEmpty()) sizes = Sizes.byCollection(now.topology());
-            now.topology()
-                    .nodes()
-                    .forEach(node -> stored.put(node.id(), node.sums().size()));
+            if (now.failure().isEmpty()) sizes = CollectionTotals.byName(now.topology());
+            stored.putAll(bytesByServer(now.topology()));
             for (var listener : listeners) listener.accept(Optional.ofNullable(cached), now);
             refreshedNanos = environment.ticker().nanos();
             return now;
@@ -119,19 +115,31 @@ public final class ClusterWatch {
     }
 
     private ClusterStatus fetch(@Nullable ClusterStatus cached) {
-        try {
-            ClusterTopology topology = ClusterTopology.fetch(masters);
-            return new ClusterStatus(
-                    topology,
-                    Health.fetchWithFilers(masters, ""),
-                    masters.leader().http(),
-                    environment.clock().instant(),
-                    Optional.empty());
-        } catch (ServerCallException e) {
-            String reason = String.valueOf(e.getMessage());
-            if (cached == null) throw new HttpException(503, reason);
-            return cached.failing(reason);
+        Health health = Health.check(masters, "");
+        if (health.failure().isEmpty()) {
+            try {
+                return new ClusterStatus(
+                        masters.cluster(),
+                        health.masters(),
+                        masters.leader().http(),
+                        environment.clock().instant(),
+                        health);
+            } catch (ServerCallException e) {
+                health = Health.withoutLeader(masters, e);
+            }
         }
+        if (cached == null)
+            return new ClusterStatus(
+                    ClusterView.EMPTY, health.masters(), "", environment.clock().instant(), health);
+        return new ClusterStatus(cached.topology(), cached.masters(), cached.leader(), cached.time(), health);
+    }
+
+    private static Map<String, Long> bytesByServer(ClusterView cluster) {
+        Map<String, Long> bytes = new HashMap<>();
+        cluster.servers().forEach(server -> bytes.put(server.id(), 0L));
+        cluster.replicas().forEach(replica -> bytes.merge(replica.server().id(), replica.bytes(), Long::sum));
+        cluster.diskShards().forEach(shards -> bytes.merge(shards.server().id(), shards.bytes(), Long::sum));
+        return bytes;
     }
 
     /**
@@ -145,7 +153,7 @@ public final class ClusterWatch {
 
     private void refreshServers() {
         statesNanos.set(environment.ticker().nanos());
-        servers.refresh(view().topology().nodes().toList());
+        servers.refresh(view().topology().servers());
         hasStates.set(true);
     }
 
@@ -154,28 +162,22 @@ public final class ClusterWatch {
      * masters are queried at most once a minute, since their response lists every volume.
      */
     public void measure(double[] row) {
-        try {
-            ClusterStatus cached = last;
-            ClusterStatus now =
-                    cached != null && isFresh(refreshedNanos, cacheTtl(latency, IDLE_MIN_TTL, IDLE_TTL_FACTOR))
-                            ? cached
-                            : view();
-            row[ChartMetric.STORED_BYTES.ordinal()] =
-                    now.topology().nodes().mapToLong(node -> node.sums().size()).sum();
-            if (!hasStates.get() || !isFresh(statesNanos.get(), STATES_TTL)) refreshServers();
-            servers.space().ifPresent(disks -> row[ChartMetric.FREE_BYTES.ordinal()] = disks.free());
-        } catch (HttpException e) {
-            // Leave these metrics unknown.
-        }
+        ClusterStatus cached = last;
+        ClusterStatus now = cached != null && isFresh(refreshedNanos, cacheTtl(latency, IDLE_MIN_TTL, IDLE_TTL_FACTOR))
+                ? cached
+                : view();
+        if (now.failure().isPresent()) return;
+        row[ChartMetric.STORED_BYTES.ordinal()] = bytesByServer(now.topology()).values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        if (!hasStates.get() || !isFresh(statesNanos.get(), STATES_TTL)) refreshServers();
+        servers.space().ifPresent(disks -> row[ChartMetric.FREE_BYTES.ordinal()] = disks.free());
     }
 
     /** Returns the size of a collection in bytes, excluding replicas. */
     public OptionalLong bytes(String collection) {
-        try {
-            view();
-            return OptionalLong.of(sizes.getOrDefault(collection, 0L));
-        } catch (HttpException e) {
-            return OptionalLong.empty();
-        }
+        return view().leader().isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(CollectionTotals.of(sizes, collection).liveBytes());
     }
 }

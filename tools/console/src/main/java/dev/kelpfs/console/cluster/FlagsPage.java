@@ -1,5 +1,9 @@
 package dev.kelpfs.console.cluster;
 
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.Members;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.client.ServerFlags;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession.Permission;
@@ -11,10 +15,6 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.rpc.ProcessFlags;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.cluster.Members;
-import dev.kelpfs.shell.cluster.ServerFlags;
 import java.util.List;
 
 /** Shows the flags that a server was started with and the source of each value. */

@@ -1,6 +1,6 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.console.cluster.ClusterStatus.Problem;
+import dev.kelpfs.admin.health.Problem;
 import dev.kelpfs.console.history.Chart;
 import dev.kelpfs.console.history.ChartMetric;
 import dev.kelpfs.console.history.FillRate;
@@ -9,14 +9,13 @@ import dev.kelpfs.console.history.HistoryRow;
 import dev.kelpfs.console.history.Span;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
+import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.shell.cluster.Corruption;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** The dashboard: cluster health, capacity and request load. */
 public final class OverviewPage {
@@ -50,7 +49,7 @@ public final class OverviewPage {
                 <a href="?range=day"{}>24 hours</a></ul></nav></div>
                 <div class="charts">{}{}</div></section>
                 """,
-                        health(view, cluster.servers().corruption()),
+                        health(view, context.session().may(Permission.REPAIR)),
                         capacity(),
                         current(span == Span.HOUR),
                         current(span == Span.DAY),
@@ -75,30 +74,31 @@ public final class OverviewPage {
         return isCurrent ? new Html(" aria-current=\"true\"") : Html.NONE;
     }
 
-    private static Html health(ClusterStatus view, Corruption corruption) {
-        List<Problem> problems = Stream.concat(
-                        corruption.problems().stream().map(text -> new Problem(Html.of("Corruption: {}", text), true)),
-                        view.problems().stream())
-                .toList();
-        long servers = view.topology().nodes().count();
+    private static Html health(ClusterStatus view, boolean mayRepair) {
+        List<Problem> problems = view.health().problems();
+        long servers = view.topology().servers().size();
         if (problems.isEmpty()) {
             return Html.of("""
                     <section class="health good"><h2>Healthy</h2><p>{} online, and all volumes are fully replicated.</p></section>""", Amounts.count(servers, "volume server") + (servers == 1 ? " is" : " are"));
         }
-        boolean isSevere = problems.getFirst().isSevere();
+        boolean isSevere = problems.getFirst().severity() == Problem.Severity.CRITICAL;
         return Html.of(
                 """
                 <section class="health {}"><h2>{}</h2><ul>{}</ul>
-                <p><a class="button" href="servers">View servers</a>{}</p></section>
+                <p><a class="button" href="servers">View servers</a>{}</p>{}</section>
                 """,
                 isSevere ? "bad" : "warning",
                 problems.size() == 1 ? "Degraded: 1 issue" : "Degraded: " + problems.size() + " issues",
-                Html.join(problems.stream().map(problem -> Html.of("<li>{}.", problem.text()))),
+                Html.join(problems.stream()
+                        .map(problem -> Html.of(
+                                "<li data-check=\"{}\">{}.", problem.check().label(), capitalize(problem.text())))),
                 Html.of(
                                 " <a class=\"button\" href=\"volumes?state=UNDER_REPLICATED\">View volumes</a> <a class=\"button\""
                                         + " href=\"repairs\">View repairs</a>")
-                        .when(!view.underReplicated().isEmpty()
-                                || view.health().instructions().getPausedEpochSeconds() != 0));
+                        .when(view.isUnderReplicated() || view.masters().areRepairsPaused()),
+                JobPages.button("corrupt-files", "List corrupt files")
+                        .when(mayRepair
+                                && !view.health().corruption().byServer().isEmpty()));
     }
 
     private Html capacity() {
@@ -122,5 +122,9 @@ public final class OverviewPage {
                                 Amounts.bytes((long) now.bytesPerDay()),
                                 Amounts.span(now.untilFull())))
                         .orElse(Html.NONE));
+    }
+
+    private static String capitalize(String text) {
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1);
     }
 }

@@ -1,12 +1,10 @@
 package dev.kelpfs.console.cluster;
 
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.client.ServerRpc;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.client.VolumeServerRpc;
-import dev.kelpfs.shell.cluster.Corruption;
-import dev.kelpfs.shell.topology.NodeView;
+import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.wire.volume.DiskStatus;
-import dev.kelpfs.wire.volume.VolumeServerStatusRequest;
 import dev.kelpfs.wire.volume.VolumeServerStatusResponse;
 import java.time.Duration;
 import java.util.Collection;
@@ -25,10 +23,8 @@ final class ServerStates {
     /** Low bits of the free space to ignore, since it varies slightly between two reports of the same disk. */
     private static final int FREE_BITS = 28;
 
-    private final VolumeServerRpc volumeServers;
+    private final ServerRpc volumeServers;
     private volatile Map<String, VolumeServerStatusResponse> byNode = Map.of();
-
-    private volatile Corruption corruption = Corruption.NONE;
 
     /** File system usage, in bytes. */
     record Space(long used, long free) {
@@ -37,30 +33,22 @@ final class ServerStates {
         }
     }
 
-    ServerStates(VolumeServerRpc volumeServers) {
+    ServerStates(ServerRpc volumeServers) {
         this.volumeServers = volumeServers;
     }
 
     /** Queries all servers concurrently. Unresponsive servers are omitted until they respond. */
-    void refresh(List<NodeView> nodes) {
+    void refresh(List<StorageServer> nodes) {
         Map<String, VolumeServerStatusResponse> responses = new ConcurrentHashMap<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            threads.execute(() -> corruption = Corruption.fetch(volumeServers, nodes, TIMEOUT));
-            for (NodeView node : nodes)
-                node.server().ifPresent(server -> threads.execute(() -> refresh(node.id(), server, responses)));
+            for (StorageServer node : nodes) threads.execute(() -> refresh(node.id(), node.address(), responses));
         }
         byNode = Map.copyOf(responses);
     }
 
     private void refresh(String node, ServerAddress server, Map<String, VolumeServerStatusResponse> responses) {
         try {
-            responses.put(
-                    node,
-                    volumeServers.send(
-                            "disk status request",
-                            server,
-                            TIMEOUT,
-                            stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance())));
+            responses.put(node, volumeServers.status("disk status request", server, TIMEOUT));
         } catch (ServerCallException e) {
             // It is included again once it responds.
         }
@@ -73,11 +61,6 @@ final class ServerStates {
      */
     Optional<VolumeServerStatusResponse> of(String node) {
         return Optional.ofNullable(byNode.get(node));
-    }
-
-    /** Returns the corruption that the servers could not repair. */
-    Corruption corruption() {
-        return corruption;
     }
 
     /** Returns the total space of all servers, or empty if none has responded. */

@@ -1,5 +1,9 @@
 package dev.kelpfs.console.cluster;
 
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.Members;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.health.MasterReports.DownServer;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
@@ -10,19 +14,18 @@ import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.cluster.Health.DownServer;
-import dev.kelpfs.shell.cluster.Members;
-import dev.kelpfs.shell.topology.DataCenterView;
-import dev.kelpfs.shell.topology.NodeView;
-import dev.kelpfs.shell.topology.RackView;
+import dev.kelpfs.repair.cluster.DiskShards;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.wire.volume.VolumeServerStatusResponse;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Lists volume servers by data center and rack. Servers that are down stay listed with their last known contents. */
 public final class ServersPage {
@@ -41,15 +44,16 @@ public final class ServersPage {
     }
 
     private Response show(PageContext context) {
-        ClusterStatus view = cluster.view();
+        ClusterStatus view = cluster.view().requireTopology();
         List<Html> rows = new ArrayList<>();
-        for (DownServer down : view.health().down()) rows.add(down(context.session(), down));
-        for (DataCenterView center : view.topology().dataCenters()) {
-            for (RackView rack : center.racks()) {
-                for (NodeView node : rack.nodes())
-                    rows.add(up(context.session(), center.id() + " / " + rack.id(), node));
-            }
-        }
+        for (DownServer down : view.masters().down()) rows.add(down(context.session(), down));
+        Map<StorageServer, Long> volumes = Stream.concat(
+                        view.topology().replicas().map(VolumeReplica::server),
+                        view.topology().diskShards().stream().map(DiskShards::server))
+                .collect(Collectors.groupingBy(server -> server, Collectors.counting()));
+        view.topology().servers().stream()
+                .sorted(Comparator.comparing(StorageServer::rackName).thenComparing(StorageServer::id))
+                .forEach(server -> rows.add(up(context.session(), server, volumes.getOrDefault(server, 0L))));
         return context.show(
                 "Servers",
                 "cluster.ps",
@@ -89,7 +93,7 @@ public final class ServersPage {
                         "<tr><th scope=\"row\">{}<td>Master{}<td>{}<td>",
                         FlagsPage.link(master.http()),
                         isLeader ? Html.of(" ({})", Table.state("good", "leader")) : Html.NONE,
-                        version(view.health().versions().getOrDefault(master.http(), ""))));
+                        version(view.masters().version(master))));
             }
             for (String kind : List.of("filer", "s3")) {
                 for (Members.Member member : Members.of(masters, kind, "")) {
@@ -126,22 +130,20 @@ public final class ServersPage {
                         .when(session.may(Permission.CONFIGURE)));
     }
 
-    private Html up(LoginSession session, String location, NodeView node) {
+    private Html up(LoginSession session, StorageServer node, long volumes) {
         ServerStates servers = cluster.servers();
         Optional<VolumeServerStatusResponse> state = servers.of(node.id());
-        long volumes = node.disks().stream()
-                .mapToLong(disk -> disk.volumes().size() + disk.ecVolumes().size())
-                .sum();
+
         return Html.of(
                 """
                 <tr><th scope="row">{}<td>{}<td>{}<td class="number">{}<td class="number">{}<td>{}<td>{}<td>{}""",
-                node.server().map(server -> FlagsPage.link(server.http())).orElse(Html.of("{}", node.id())),
+                FlagsPage.link(node.address().http()),
                 state.filter(reported -> reported.getState().getMaintenance()).isPresent()
                         ? Table.state("warning", "Maintenance")
                         : Table.state("good", "Online"),
-                location,
+                node.dataCenter() + " / " + node.rack(),
                 volumes,
-                Amounts.size(node.sums().size()),
+                Amounts.size(cluster.lastStored(node.id()).orElse(0)),
                 servers.space(node.id()).map(ServersPage::disk).orElse(Html.of("–")),
                 state.map(reported -> version(reported.getVersion())).orElse("–"),
                 menu(

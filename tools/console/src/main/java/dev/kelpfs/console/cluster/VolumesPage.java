@@ -8,11 +8,11 @@ import dev.kelpfs.console.login.LoginSession.Permission;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.shell.topology.EcRow;
-import dev.kelpfs.shell.topology.NodeView;
-import dev.kelpfs.shell.topology.VolumeRow;
-import java.util.ArrayList;
+import dev.kelpfs.repair.cluster.DiskShards;
+import dev.kelpfs.repair.cluster.ReplicatedVolume;
+import dev.kelpfs.repair.cluster.VolumeReplica;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,28 +26,20 @@ public final class VolumesPage {
 
     private final ClusterWatch cluster;
 
-    /** One replica of a volume. */
-    private record Replica(String server, VolumeRow row) {}
-
-    /** The shards of an erasure-coded volume on one server. */
-    private record Shards(String server, EcRow row) {}
-
     /** A volume filter. */
     private enum State {
-        ALL("All", replicas -> true),
-        UNDER_REPLICATED(
-                "Under-replicated",
-                replicas -> replicas.size() < replicas.getFirst().row.requiredReplicas()),
-        READ_ONLY("Read-only", replicas -> replicas.stream().anyMatch(replica -> replica.row.readOnly())),
-        GARBAGE("High garbage ratio", replicas -> garbage(replicas) > HIGH_GARBAGE_RATIO),
-        ERASURE_CODED("Erasure-coded", replicas -> false);
+        ALL("All", _ -> true),
+        UNDER_REPLICATED("Under-replicated", volume -> volume.missingReplicas() > 0),
+        READ_ONLY("Read-only", volume -> volume.replicas().stream().anyMatch(VolumeReplica::readOnly)),
+        GARBAGE("High garbage ratio", volume -> garbage(volume.replicas()) > HIGH_GARBAGE_RATIO),
+        ERASURE_CODED("Erasure-coded", _ -> false);
 
         private final String text;
 
         @SuppressWarnings("ImmutableEnumChecker") // The predicates are stateless lambdas.
-        private final Predicate<List<Replica>> test;
+        private final Predicate<ReplicatedVolume> test;
 
-        State(String text, Predicate<List<Replica>> test) {
+        State(String text, Predicate<ReplicatedVolume> test) {
             this.text = text;
             this.test = test;
         }
@@ -66,10 +58,10 @@ public final class VolumesPage {
         return Page.of("volumes", "Volumes", Permission.READ, this::show);
     }
 
-    private static double garbage(List<Replica> replicas) {
+    private static double garbage(List<VolumeReplica> replicas) {
         return replicas.stream()
                 .mapToDouble(replica ->
-                        replica.row.size() == 0 ? 0 : (double) replica.row.deletedByteCount() / replica.row.size())
+                        replica.bytes() == 0 ? 0 : (double) replica.info().getDeletedByteCount() / replica.bytes())
                 .max()
                 .orElse(0);
     }
@@ -81,20 +73,13 @@ public final class VolumesPage {
         long after =
                 context.parameter("after").matches("[0-9]{1,10}") ? Long.parseLong(context.parameter("after")) : -1;
         if (state == State.ERASURE_CODED) return showErasureCoded(context, bucket, server, after);
-        Map<Long, List<Replica>> volumes = new TreeMap<>();
-        for (NodeView node : cluster.view().topology().nodes().toList()) {
-            node.disks()
-                    .forEach(disk -> disk.volumes()
-                            .forEach(row -> volumes.computeIfAbsent(row.id(), _ -> new ArrayList<>())
-                                    .add(new Replica(node.id(), row))));
-        }
-        List<Map.Entry<Long, List<Replica>>> found = volumes.entrySet().stream()
-                .filter(volume -> state.test.test(volume.getValue())
-                        && volume.getValue().getFirst().row.collection().contains(bucket)
-                        && volume.getValue().stream().anyMatch(replica -> replica.server.contains(server)))
+        List<ReplicatedVolume> found = cluster.view().requireTopology().topology().plain().values().stream()
+                .filter(volume -> state.test.test(volume)
+                        && volume.collection().text().contains(bucket)
+                        && volume.servers().stream().anyMatch(each -> each.id().contains(server)))
                 .toList();
-        List<Map.Entry<Long, List<Replica>>> shown = found.stream()
-                .filter(volume -> volume.getKey() > after)
+        List<ReplicatedVolume> shown = found.stream()
+                .filter(volume -> volume.id().value() > after)
                 .limit(ROWS)
                 .toList();
         boolean mayRepair = context.session().may(Permission.REPAIR);
@@ -114,12 +99,16 @@ public final class VolumesPage {
                                 "Volumes",
                                 List.of("Volume", "Bucket", "#Size", "#Garbage", "Replicas", "-Actions"),
                                 shown.stream()
-                                        .map(volume -> row(volume.getKey(), volume.getValue(), mayRepair))
+                                        .map(volume -> row(volume, mayRepair))
                                         .toList(),
                                 "No matching volumes."),
                         shown.size() < ROWS
                                 ? Html.NONE
-                                : more(state, bucket, server, shown.getLast().getKey())));
+                                : more(
+                                        state,
+                                        bucket,
+                                        server,
+                                        shown.getLast().id().value())));
     }
 
     private static Html filter(State state, String bucket, String server) {
@@ -150,45 +139,37 @@ public final class VolumesPage {
     private Html servers() {
         return Html.of(
                 "<datalist id=\"servers\">{}</datalist>",
-                Html.join(cluster.view().topology().nodes().map(node -> Html.of("<option value=\"{}\">", node.id()))));
+                Html.join(cluster.view().requireTopology().topology().servers().stream()
+                        .map(node -> Html.of("<option value=\"{}\">", node.id()))));
     }
 
     private Response showErasureCoded(PageContext context, String bucket, String server, long after) {
-        Map<Long, List<Shards>> volumes = new TreeMap<>();
-        for (NodeView node : cluster.view().topology().nodes().toList()) {
-            node.disks()
-                    .forEach(disk -> disk.ecVolumes()
-                            .forEach(row -> volumes.computeIfAbsent(row.id(), _ -> new ArrayList<>())
-                                    .add(new Shards(node.id(), row))));
-        }
-        List<List<Shards>> found = volumes.values().stream()
-                .filter(all -> all.getFirst().row.collection().contains(bucket)
-                        && all.stream().anyMatch(each -> each.server.contains(server)))
+        Map<VolumeId, List<DiskShards>> volumes = cluster.view().requireTopology().topology().diskShards().stream()
+                .collect(Collectors.groupingBy(DiskShards::volume, TreeMap::new, Collectors.toList()));
+        List<List<DiskShards>> found = volumes.values().stream()
+                .filter(all -> all.getFirst().info().getCollection().contains(bucket)
+                        && all.stream().anyMatch(each -> each.server().id().contains(server)))
                 .toList();
-        List<List<Shards>> shown = found.stream()
-                .filter(all -> all.getFirst().row.id() > after)
+        List<List<DiskShards>> shown = found.stream()
+                .filter(all -> all.getFirst().volume().value() > after)
                 .limit(ROWS)
                 .toList();
         List<Html> rows = shown.stream()
                 .map(all -> Html.of(
                         """
                 <tr><th scope="row">{}<td>{}<td class="number">{}<td class="number">{}<td>{}""",
-                        all.getFirst().row.id(),
-                        all.getFirst().row.collection().isEmpty()
-                                ? "–"
-                                : all.getFirst().row.collection(),
-                        Amounts.size(all.stream()
-                                .mapToLong(each -> each.row.totalSize())
-                                .sum()),
+                        all.getFirst().volume().value(),
+                        bucket(all.getFirst().info().getCollection()),
+                        Amounts.size(all.stream().mapToLong(DiskShards::bytes).sum()),
                         all.stream()
-                                .flatMap(each -> each.row.shards().stream())
+                                .flatMap(each -> each.numbers().stream())
                                 .distinct()
                                 .count(),
                         Html.join(all.stream()
                                 .map(each -> Html.of(
                                         "<span class=\"replica\">{} <span class=\"muted\">{}</span></span>",
-                                        each.server,
-                                        each.row.shards().stream()
+                                        each.server().id(),
+                                        each.numbers().stream()
                                                 .map(String::valueOf)
                                                 .collect(Collectors.joining(" ")))))))
                 .toList();
@@ -214,24 +195,26 @@ public final class VolumesPage {
                                         State.ERASURE_CODED,
                                         bucket,
                                         server,
-                                        shown.getLast().getFirst().row.id())));
+                                        shown.getLast().getFirst().volume().value())));
     }
 
-    private static Html row(long id, List<Replica> replicas, boolean mayRepair) {
-        VolumeRow first = replicas.getFirst().row;
-        int missing = first.requiredReplicas() - replicas.size();
+    private static Html row(ReplicatedVolume volume, boolean mayRepair) {
+        long id = volume.id().value();
+        List<VolumeReplica> replicas = volume.replicas();
+        String first = replicas.getFirst().server().id();
+        int missing = volume.missingReplicas();
         Html locations = Html.join(replicas.stream()
                 .map(replica -> Html.of(
                         "<span class=\"replica\">{}{}</span>",
-                        replica.server,
-                        replica.row.readOnly() ? Html.of(" {}", Table.state("warning", "Read-only")) : Html.NONE)));
+                        replica.server().id(),
+                        replica.readOnly() ? Html.of(" {}", Table.state("warning", "Read-only")) : Html.NONE)));
         return Html.of(
                 """
                 <tr><th scope="row">{}<td>{}<td class="number">{}<td class="number">{}%<td>{}{}<td>{}
                 """,
                 id,
-                first.collection().isEmpty() ? "–" : first.collection(),
-                Amounts.size(first.size()),
+                bucket(volume.collection().text()),
+                Amounts.size(replicas.getFirst().bytes()),
                 Math.round(100 * garbage(replicas)),
                 locations,
                 missing > 0 ? Html.of(" {}", Table.state("bad", missing + " missing")) : Html.NONE,
@@ -239,25 +222,17 @@ public final class VolumesPage {
                                 "<details class=\"menu\"><summary>Actions</summary>{}{}{}{}{}</details>",
                                 JobPages.button("vacuum", "Vacuum", "volume", id + ""),
                                 JobPages.button("scrub", "Scrub", "volume", id + ""),
-                                JobPages.button(
-                                        "readonly",
-                                        "Mark read-only",
-                                        "volume",
-                                        id + "",
-                                        "server",
-                                        replicas.getFirst().server),
-                                JobPages.button(
-                                        "writable",
-                                        "Mark writable",
-                                        "volume",
-                                        id + "",
-                                        "server",
-                                        replicas.getFirst().server),
+                                JobPages.button("readonly", "Mark read-only", "volume", id + "", "server", first),
+                                JobPages.button("writable", "Mark writable", "volume", id + "", "server", first),
                                 Html.of("""
                                 <form method="post" action="run" class="line tight"><input type="hidden" name="volume" value="{}">
                                 <input type="hidden" name="server" value="{}"><input name="target" list="servers" required
                                 placeholder="Target server" aria-label="Move volume {} from {} to" spellcheck="false">
-                                <button name="action" value="move">Move</button></form>""", id, replicas.getFirst().server, id, replicas.getFirst().server))
+                                <button name="action" value="move">Move</button></form>""", id, first, id, first))
                         .when(mayRepair));
+    }
+
+    private static String bucket(String collection) {
+        return collection.isEmpty() ? "–" : collection;
     }
 }

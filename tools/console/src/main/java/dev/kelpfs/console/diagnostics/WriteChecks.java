@@ -5,11 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.chunks.EntryContent;
-import dev.kelpfs.console.cluster.Sizes;
 import dev.kelpfs.console.diagnostics.Check.Remedy;
 import dev.kelpfs.console.html.Amounts;
-import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
@@ -21,9 +22,6 @@ import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.setting.PolicyHandlers;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FilerConf;
 import dev.kelpfs.wire.filer.FilerConf.PathConf;
@@ -125,9 +123,7 @@ public final class WriteChecks {
                 question,
                 "a path rule makes " + prefix + " read-only",
                 "Run fs.configure -locationPrefix=" + prefix + " -readOnly=false -apply in weed shell");
-        return prefix.matches(JobPages.PATH)
-                ? found.with(new Remedy.Run("Make path writable", "writable-path", "path", prefix))
-                : found;
+        return found.with(new Remedy.Run("Make path writable", "writable-path", "path", prefix));
     }
 
     private static Remedy settings(String bucket) {
@@ -238,7 +234,8 @@ public final class WriteChecks {
         if (bucket.getQuota() <= 0) return Check.good(question, "no quota is set");
         long used;
         try {
-            used = Sizes.ofCollection(ClusterTopology.fetch(masters), bucket.getName());
+            used = CollectionTotals.of(CollectionTotals.byName(masters.cluster()), bucket.getName())
+                    .liveBytes();
         } catch (ServerCallException e) {
             return Check.unknown(question, "cannot get the bucket size from the masters: " + e.getMessage());
         }

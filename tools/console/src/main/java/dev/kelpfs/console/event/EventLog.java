@@ -2,10 +2,10 @@ package dev.kelpfs.console.event;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kelpfs.admin.audit.Event;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.shell.event.Event;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Duration;

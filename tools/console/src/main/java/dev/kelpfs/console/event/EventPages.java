@@ -2,6 +2,7 @@ package dev.kelpfs.console.event;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.admin.audit.Event;
 import dev.kelpfs.console.event.EventLog.Named;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
@@ -11,7 +12,6 @@ import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.shell.event.Event;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.List;

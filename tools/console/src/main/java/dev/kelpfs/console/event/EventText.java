@@ -1,7 +1,7 @@
 package dev.kelpfs.console.event;
 
+import dev.kelpfs.admin.audit.Event;
 import dev.kelpfs.core.json.JsonObject;
-import dev.kelpfs.shell.event.Event;
 import java.time.DateTimeException;
 import java.time.Instant;
 import tools.jackson.core.JacksonException;

@@ -1,34 +1,40 @@
 package dev.kelpfs.console.jobs;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.admin.ProgressMeter;
+import dev.kelpfs.admin.ProgressState;
+import dev.kelpfs.admin.Reporter;
+import dev.kelpfs.core.Ticker;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
-/** A running or finished shell command. Thread-safe. */
-public final class Job {
-    private static final int MAX_OUTPUT_BYTES = 1 << 20;
+/** A running or finished operation. Thread-safe. */
+public final class Job implements Reporter {
+    private static final int MAX_OUTPUT_CHARS = 1 << 20;
 
     private final int number;
     private final String command;
     private final String user;
     private final Instant started;
-    private final ByteArrayOutputStream output = new ByteArrayOutputStream() {
-        @Override
-        public synchronized void write(byte[] bytes, int offset, int length) {
-            if (size() < MAX_OUTPUT_BYTES) super.write(bytes, offset, length);
-        }
-    };
+    private final Ticker ticker;
+
+    @GuardedBy("this")
+    private final StringBuilder output = new StringBuilder();
+
+    private volatile String lastLine = "no output";
+    private volatile String progress = "";
     private volatile Optional<Result> result = Optional.empty();
 
     /** The outcome of a command. */
     public record Result(boolean isDone, Instant time) {}
 
-    Job(int number, String command, String user, Instant started) {
+    Job(int number, String command, String user, Instant started, Ticker ticker) {
         this.number = number;
         this.command = command;
         this.user = user;
         this.started = started;
+        this.ticker = ticker;
     }
 
     public int number() {
@@ -53,17 +59,51 @@ public final class Job {
     }
 
     /** Returns the output so far. */
-    public String text() {
-        return output.toString(StandardCharsets.UTF_8);
+    public synchronized String text() {
+        return output + progress;
     }
 
     /** Returns the last line of output, which is typically the failure reason. */
     public String lastLine() {
-        return text().lines().reduce("no output", (before, line) -> line);
+        return lastLine;
     }
 
-    ByteArrayOutputStream output() {
-        return output;
+    @Override
+    public synchronized void message(String text) {
+        lastLine = text;
+        if (output.length() < MAX_OUTPUT_CHARS) output.append(text).append('\n');
+    }
+
+    @Override
+    public ProgressMeter progress(String label, String unit) {
+        long startNanos = ticker.nanos();
+        return new ProgressMeter() {
+            private ProgressState state = new ProgressState(label, unit, 0, 0, 0, 0, Duration.ZERO);
+
+            @Override
+            public synchronized ProgressMeter withTotal(long items, long bytes) {
+                state = new ProgressState(label, unit, state.done(), items, state.bytes(), bytes, state.elapsed());
+                return this;
+            }
+
+            @Override
+            public synchronized void add(long items, long bytes) {
+                state = new ProgressState(
+                        label,
+                        unit,
+                        state.done() + items,
+                        state.total(),
+                        state.bytes() + bytes,
+                        state.totalBytes(),
+                        ticker.since(startNanos));
+                progress = state.text();
+            }
+
+            @Override
+            public void close() {
+                progress = "";
+            }
+        };
     }
 
     void end(boolean isDone, Instant time) {

@@ -11,78 +11,10 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Pages for starting jobs and viewing their output. */
 public final class JobPages {
-    private static final String SERVER = "[A-Za-z0-9.:\\[\\]_-]+";
-    private static final String NUMBER = "[0-9]+";
-    /** Paths that are safe to pass to a command without quoting. */
-    public static final String PATH = "/[A-Za-z0-9/._-]*";
-
-    /** An action that users can run: its command template and the pattern that each parameter must match. */
-    private record Action(Permission permission, String command, Map<String, String> values) {}
-
-    private static final Map<String, Action> ACTIONS = Map.ofEntries(
-            Map.entry(
-                    "vacuum",
-                    new Action(
-                            Permission.REPAIR,
-                            "volume.vacuum -garbageThreshold=0 -volumeId={volume}",
-                            Map.of("volume", NUMBER))),
-            Map.entry("vacuum-all", new Action(Permission.REPAIR, "volume.vacuum -garbageThreshold=0.1", Map.of())),
-            Map.entry(
-                    "scrub",
-                    new Action(Permission.REPAIR, "volume.scrub -volumeId={volume}", Map.of("volume", NUMBER))),
-            Map.entry("repair", new Action(Permission.REPAIR, "volume.fix.replication -apply", Map.of())),
-            Map.entry("balance", new Action(Permission.REPAIR, "volume.balance -apply", Map.of())),
-            Map.entry(
-                    "readonly",
-                    new Action(
-                            Permission.REPAIR,
-                            "volume.mark -node={server} -volumeId={volume} -readonly",
-                            Map.of("server", SERVER, "volume", NUMBER))),
-            Map.entry(
-                    "writable",
-                    new Action(
-                            Permission.REPAIR,
-                            "volume.mark -node={server} -volumeId={volume} -writable",
-                            Map.of("server", SERVER, "volume", NUMBER))),
-            Map.entry(
-                    "move",
-                    new Action(
-                            Permission.REPAIR,
-                            "volume.move -source={server} -target={target} -volumeId={volume}",
-                            Map.of("server", SERVER, "target", SERVER, "volume", NUMBER))),
-            Map.entry(
-                    "maintenance-on",
-                    new Action(
-                            Permission.CONFIGURE,
-                            "volumeServer.state -nodes={server} -maintenanceOn",
-                            Map.of("server", SERVER))),
-            Map.entry(
-                    "maintenance-off",
-                    new Action(
-                            Permission.CONFIGURE,
-                            "volumeServer.state -nodes={server} -maintenanceOff",
-                            Map.of("server", SERVER))),
-            Map.entry(
-                    "evacuate",
-                    new Action(
-                            Permission.CONFIGURE,
-                            "volumeServer.evacuate -node={server} -apply",
-                            Map.of("server", SERVER))),
-            Map.entry(
-                    "forget",
-                    new Action(Permission.CONFIGURE, "cluster.forget -node={server}", Map.of("server", SERVER))),
-            Map.entry(
-                    "writable-path",
-                    new Action(
-                            Permission.CONFIGURE,
-                            "fs.configure -locationPrefix={path} -readOnly=false -apply",
-                            Map.of("path", PATH))),
-            Map.entry("transfer", new Action(Permission.CONFIGURE, "cluster.raft.transferLeader", Map.of())));
 
     private final Jobs jobs;
     private final Function<LoginSession, Html> repairs;
@@ -105,18 +37,12 @@ public final class JobPages {
 
     private Response run(PageContext context) throws IOException {
         String name = context.required("action");
-        Action action = ACTIONS.get(name);
-        if (action == null || !context.session().may(action.permission))
+        JobAction action = JobAction.of(name, context);
+        if (!context.session().may(action.permission()))
             throw new HttpException(403, "access denied for action " + name);
-        String command = action.command;
-        for (Map.Entry<String, String> value : action.values.entrySet()) {
-            String given = context.required(value.getKey());
-            if (!given.matches(value.getValue()))
-                throw new HttpException(400, "invalid " + value.getKey() + ": " + given);
-            command = command.replace("{" + value.getKey() + "}", given);
-        }
+        String command = action.command();
         context.audit("job started: " + command);
-        jobs.start(command, context.session().user());
+        jobs.start(command, context.session().user(), action.work());
         return context.done("Job started: " + command, "repairs");
     }
 

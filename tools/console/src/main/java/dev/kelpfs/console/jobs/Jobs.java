@@ -1,42 +1,36 @@
 package dev.kelpfs.console.jobs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.Reporter;
+import dev.kelpfs.core.IoErrorText;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
-import dev.kelpfs.shell.Shell;
-import dev.kelpfs.shell.ShellContext;
-import dev.kelpfs.shell.ShellOptions;
-import dev.kelpfs.shell.client.Sleeper;
-import dev.kelpfs.shell.progress.ProgressScreen;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Runs shell commands in the background and retains the most recent ones with their output. Thread-safe. */
+/** Runs administrative operations in the background, under the admin lock, and retains the most recent ones with their output. Thread-safe. */
 public final class Jobs {
+    private static final Logger LOG = LoggerFactory.getLogger(Jobs.class);
     private static final int MAX_RETAINED = 50;
     private static final int MAX_RUNNING = 4;
-    private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(20);
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
     private static final Duration MASTERS_WAIT = Duration.ofSeconds(10);
 
     private final ServerEnvironment environment;
     private final RpcChannels channels;
     private final ExecutorService threads;
-    private final ShellOptions options;
+    private final Admin.Options options;
     private final Consumer<Job> onFinished;
     /** Newest first. */
     @GuardedBy("this")
@@ -53,66 +47,53 @@ public final class Jobs {
         this.environment = server.environment();
         this.channels = server.channels();
         this.threads = server.threads();
-        this.options = new ShellOptions(masters, Optional.empty(), "", MASTERS_WAIT, server.clientTls());
+        this.options = new Admin.Options(masters, MASTERS_WAIT, server.clientTls());
         this.onFinished = onFinished;
     }
 
     /**
-     * Starts a command.
+     * Starts a job.
      *
-     * @param command the command line, with flag values already validated
+     * @param command the equivalent shell command, which describes the job
      * @throws HttpException 503 if too many jobs are running
      */
-    public synchronized Job start(String command, String user) {
+    synchronized Job start(String command, String user, Work work) {
         if (jobs.stream().filter(job -> job.result().isEmpty()).count() >= MAX_RUNNING) {
             throw new HttpException(503, MAX_RUNNING + " jobs are already running; try again when one has finished");
         }
-        Job job = new Job(++last, command, user, environment.clock().instant());
+        Job job = new Job(++last, command, user, environment.clock().instant(), environment.ticker());
         jobs.addFirst(job);
         if (jobs.size() > MAX_RETAINED) jobs.removeLast();
-        threads.execute(() -> run(job));
+        threads.execute(() -> run(job, work));
         return job;
     }
 
-    /**
-     * Runs a short command and waits for it to finish.
-     *
-     * @throws HttpException if it fails, with the last line of its output, or if it times out
-     */
-    public void runAndWait(String command, String user) {
-        Job job = start(command, user);
-        long start = environment.ticker().nanos();
-        try {
-            while (job.result().isEmpty() && environment.ticker().since(start).compareTo(WAIT_TIMEOUT) < 0)
-                environment.ticker().sleep(POLL_INTERVAL);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
-        if (job.result().isEmpty())
-            throw new HttpException(503, "this is taking longer than usual; check the Repairs page for the result");
-        if (!job.result().get().isDone()) throw new HttpException(409, job.lastLine());
+    /** What a job does. */
+    @FunctionalInterface
+    interface Work {
+        void run(Admin admin, Reporter reporter) throws CommandException, IOException, InterruptedException;
     }
 
-    private void run(Job job) {
+    private void run(Job job, Work work) {
         boolean isDone = false;
-        try (PrintStream out = new PrintStream(job.output(), true, UTF_8)) {
-            ShellContext context = new ShellContext(
-                    new ByteArrayInputStream(("lock; " + job.command() + "; unlock\n").getBytes(UTF_8)),
-                    out,
-                    out,
-                    false,
-                    Path.of(""),
-                    "console (user " + job.user() + ")",
-                    environment.ticker(),
-                    Sleeper.sleeping(),
-                    new ProgressScreen(out, () -> false, environment.ticker()),
-                    environment.random(),
-                    environment.clock());
-            isDone = new Shell(options, context, channels).run();
+        try (Admin admin = Admin.connect(
+                options,
+                "console (user " + job.user() + ")",
+                channels,
+                environment.clock(),
+                environment.ticker(),
+                environment.random())) {
+            admin.lock().setActivity(job.command());
+            admin.lock().acquire(job::message);
+            work.run(admin, job);
+            isDone = true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException e) {
-            throw new IllegalStateException("unexpected I/O error on in-memory input", e);
+        } catch (CommandException | IOException e) {
+            job.message("error: " + IoErrorText.of(e));
+        } catch (RuntimeException e) {
+            LOG.error("{}", job.command(), e);
+            job.message("internal error: " + e);
         } finally {
             job.end(isDone, environment.clock().instant());
             onFinished.accept(job);

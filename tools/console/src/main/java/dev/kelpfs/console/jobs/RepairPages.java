@@ -1,5 +1,8 @@
 package dev.kelpfs.console.jobs;
 
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.health.MasterReports;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSession.Permission;
@@ -7,9 +10,6 @@ import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.cluster.Health;
 import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
 import dev.kelpfs.wire.kelp.PostponeRepair;
 import java.io.IOException;
@@ -25,7 +25,7 @@ public final class RepairPages {
     private static final long MAX_VOLUME_ID = 0xffff_ffffL;
 
     private final MasterRpc masters;
-    private final Supplier<Health> health;
+    private final Supplier<MasterReports> health;
     private final Runnable changed;
 
     /**
@@ -33,7 +33,7 @@ public final class RepairPages {
      *
      * @param changed called when the state behind {@code health} becomes stale
      */
-    public RepairPages(MasterRpc masters, Supplier<Health> health, Runnable changed) {
+    public RepairPages(MasterRpc masters, Supplier<MasterReports> health, Runnable changed) {
         this.masters = masters;
         this.health = health;
         this.changed = changed;

@@ -1,10 +1,10 @@
 package dev.kelpfs.console.jobs;
 
+import dev.kelpfs.admin.health.MasterReports;
+import dev.kelpfs.admin.health.RepairRow;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
-import dev.kelpfs.shell.cluster.Health;
-import dev.kelpfs.shell.cluster.RepairRow;
 import dev.kelpfs.wire.kelp.AutomaticRepair;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,7 +17,7 @@ final class RepairTable {
 
     private RepairTable() {}
 
-    static Html of(Health health, boolean mayRepair) {
+    static Html of(MasterReports health, boolean mayRepair) {
         List<RepairRow> repairs = health.repairs().stream()
                 .flatMap(kind -> kind.getRepairsList().stream())
                 .map(RepairRow::of)
@@ -62,7 +62,7 @@ final class RepairTable {
     }
 
     /** Renders the size of the backlog and the estimated time to clear it at the current rate. */
-    private static Html backlog(Health health, List<RepairRow> repairs) {
+    private static Html backlog(MasterReports health, List<RepairRow> repairs) {
         long waiting =
                 health.repairs().stream().mapToLong(AutomaticRepair::getWaiting).sum();
         if (waiting == 0) return Html.NONE;
@@ -83,8 +83,8 @@ final class RepairTable {
                                 + " remaining at the current rate");
     }
 
-    private static Html controls(Health health) {
-        boolean isPaused = health.instructions().getPausedEpochSeconds() != 0;
+    private static Html controls(MasterReports health) {
+        boolean isPaused = health.areRepairsPaused();
         return Html.of(
                 """
                 <div class="line">{}

@@ -1,10 +1,10 @@
 package dev.kelpfs.console.login;
 
+import dev.kelpfs.admin.audit.ConsoleSession;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
-import dev.kelpfs.shell.console.ConsoleSession;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -2,15 +2,15 @@ package dev.kelpfs.console.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.admin.audit.ConsoleSession;
+import dev.kelpfs.admin.audit.ConsoleSession.Credentials;
+import dev.kelpfs.admin.audit.ConsoleSession.Origin;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.protocol.IamException;
 import dev.kelpfs.identity.stored.StoredIdentities;
-import dev.kelpfs.shell.console.ConsoleSession;
-import dev.kelpfs.shell.console.ConsoleSession.Credentials;
-import dev.kelpfs.shell.console.ConsoleSession.Origin;
 import java.io.IOException;
 import java.security.MessageDigest;
 import java.time.Duration;

@@ -2,10 +2,10 @@ package dev.kelpfs.console.login;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kelpfs.admin.audit.ConsoleSession;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.shell.console.ConsoleSession;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package dev.kelpfs.console.user;
 
+import dev.kelpfs.admin.audit.ConsoleSession;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
@@ -9,7 +10,6 @@ import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.shell.console.ConsoleSession;
 import java.io.IOException;
 import java.util.List;
 

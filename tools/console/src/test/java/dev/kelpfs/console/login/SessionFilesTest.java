@@ -2,11 +2,12 @@ package dev.kelpfs.console.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.admin.audit.ConsoleSession;
+import dev.kelpfs.admin.audit.ConsoleSession.Credentials;
+import dev.kelpfs.admin.audit.ConsoleSession.Origin;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.ForwardingFileTree;
-import dev.kelpfs.shell.console.ConsoleSession;
-import dev.kelpfs.shell.console.ConsoleSession.Credentials;
-import dev.kelpfs.shell.console.ConsoleSession.Origin;
+import dev.kelpfs.namespace.Changes;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;

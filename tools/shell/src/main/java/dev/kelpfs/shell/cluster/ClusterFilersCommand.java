@@ -1,13 +1,21 @@
 package dev.kelpfs.shell.cluster;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.Members;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.client.ServerRpc;
+import dev.kelpfs.admin.files.MetadataComparison;
+import dev.kelpfs.admin.files.MetadataComparison.Difference;
+import dev.kelpfs.admin.health.FilerGroupHealth;
+import dev.kelpfs.admin.health.Problem;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.cluster.FilerReplication.Difference;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
+import dev.kelpfs.wire.kelp.FilerGroupGrpc;
+import dev.kelpfs.wire.kelp.RemoveFilerRequest;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +39,7 @@ public final class ClusterFilersCommand implements ShellCommand {
             List<String> filers,
             List<FilerGroupHealth.Member> members,
             List<String> problems,
-            List<String> warnings,
+
             List<Compared> compared) {}
 
     record Removed(String removed) {}
@@ -67,14 +75,14 @@ public final class ClusterFilersCommand implements ShellCommand {
         String directory = run.flags().text("compare");
         if (!removed.isEmpty() && !directory.isEmpty())
             throw new CommandException("-forget and -compare are mutually exclusive");
-        List<String> filers =
-                Members.filers(run.session().masters(), run.session().filerGroup());
+        List<ServerAddress> filers =
+                Members.addresses(run.admin().masters(), "filer", run.admin().filerGroup());
         if (filers.isEmpty())
             throw new CommandException("no filer of this group is connected to the masters; check -filerGroup");
-        FilerGroupHealth health = FilerGroupHealth.fetch(run.session().channels(), filers);
-        FilerReplication replication = new FilerReplication(run.session().channels());
+        FilerGroupHealth health = FilerGroupHealth.fetch(run.admin().servers(), filers);
+        MetadataComparison comparison = new MetadataComparison(run.admin().channels());
         if (!removed.isEmpty()) {
-            forget(replication, health, removed);
+            forget(run.admin().servers(), health, removed);
             if (json) run.json(new Removed(removed));
             else run.out().println("removed filer " + removed + " from its group");
             return;
@@ -82,41 +90,49 @@ public final class ClusterFilersCommand implements ShellCommand {
         // Without a leader, no filer can be read.
         boolean isReadable = health.problems().isEmpty() || health.leader().isPresent();
         List<Compared> compared =
-                directory.isEmpty() || !isReadable ? List.of() : compare(replication, filers, directory);
-        Filers result = new Filers(filers, health.members(), health.problems(), health.warnings(), compared);
+                directory.isEmpty() || !isReadable ? List.of() : compare(comparison, filers, directory);
+        Filers result = new Filers(
+                filers.stream().map(ServerAddress::toString).toList(),
+                health.members(),
+                health.problems().stream().map(Problem::text).toList(),
+                compared);
         if (json) run.json(result);
         else print(result, run.out());
         if (compared.stream().anyMatch(pair -> !pair.differences().isEmpty()))
             throw new CommandException("the filers' metadata differs");
-        if (!health.problems().isEmpty()) throw new CommandException("not all filers are serving");
+        if (!health.isServing()) throw new CommandException("not all filers are serving");
     }
 
-    private static void forget(FilerReplication replication, FilerGroupHealth health, String removed)
+    private static void forget(ServerRpc rpc, FilerGroupHealth health, String removed)
             throws CommandException, ServerCallException {
         FilerGroupHealth.Member leader = health.leader()
                 .orElseThrow(() -> new CommandException("cannot remove " + removed + ": "
                         + (health.problems().isEmpty()
                                 ? "the metadata is not replicated; see cluster.forget"
-                                : health.problems().getLast())));
+                                : health.problems().getLast().text())));
         String filer;
         try {
             filer = ServerAddress.parse(removed).http();
         } catch (IllegalArgumentException e) {
             throw new CommandException("-forget: " + e.getMessage());
         }
-        replication.remove(ServerAddress.parse(leader.address()), filer);
+        rpc.call(
+                "removing filer " + filer,
+                "filer",
+                ServerAddress.parse(leader.address()),
+                MasterRpc.SHORT_TIMEOUT,
+                FilerGroupGrpc::newBlockingStub,
+                stub -> stub.remove(
+                        RemoveFilerRequest.newBuilder().setFiler(filer).build()));
     }
 
-    private static List<Compared> compare(FilerReplication replication, List<String> filers, String directory)
+    private static List<Compared> compare(MetadataComparison comparison, List<ServerAddress> filers, String directory)
             throws ServerCallException {
         List<Compared> compared = new ArrayList<>();
-        String first = filers.getFirst();
-        for (String other : filers.subList(1, filers.size())) {
+        ServerAddress first = filers.getFirst();
+        for (ServerAddress other : filers.subList(1, filers.size())) {
             compared.add(new Compared(
-                    first,
-                    other,
-                    replication.compare(
-                            ServerAddress.parse(first), ServerAddress.parse(other), directory, MAX_DIFFERENCES)));
+                    first.toString(), other.toString(), comparison.compare(first, other, directory, MAX_DIFFERENCES)));
         }
         return compared;
     }
@@ -125,7 +141,7 @@ public final class ClusterFilersCommand implements ShellCommand {
         if (result.members().isEmpty()) result.filers().forEach(filer -> out.println("filer " + filer));
         result.members().forEach(out::println);
         result.problems().forEach(out::println);
-        result.warnings().forEach(out::println);
+
         for (Compared pair : result.compared()) {
             out.println(pair.filer() + " and " + pair.other()
                     + (pair.differences().isEmpty() ? " are identical" : " differ:"));

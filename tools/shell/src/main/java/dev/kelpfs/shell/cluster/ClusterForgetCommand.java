@@ -1,9 +1,9 @@
 package dev.kelpfs.shell.cluster;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
@@ -52,19 +52,19 @@ public final class ClusterForgetCommand implements ShellCommand {
         if (!filer.isEmpty()) {
             if (run.flags().isExplicitlySet("node"))
                 throw new CommandException("-node and -filer are mutually exclusive");
-            run.session().masters().forgetFiler(filer);
+            run.admin().masters().forgetFiler(filer);
             run.out().println("removed filer " + filer);
             return;
         }
         String server = run.required("node");
         if (run.flags().isOn("missing")) {
-            int missing = run.session().masters().forgetMissing(server);
+            int missing = run.admin().masters().forgetMissing(server);
             run.out()
                     .println("removed " + missing + (missing == 1 ? " missing volume" : " missing volumes") + " of "
                             + server);
             return;
         }
-        int volumes = run.session().masters().forget(server, run.flags().isOn("force"));
+        int volumes = run.admin().masters().forget(server, run.flags().isOn("force"));
         run.out()
                 .println("removed volume server " + server + " and its " + volumes
                         + (volumes == 1 ? " volume" : " volumes"));

@@ -1,23 +1,25 @@
 package dev.kelpfs.shell.cluster;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.Members;
+import dev.kelpfs.admin.client.Members.Member;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.client.ServerFlags;
+import dev.kelpfs.admin.health.FilerGroupHealth;
+import dev.kelpfs.admin.health.MasterReports;
+import dev.kelpfs.admin.health.MasterReports.DownServer;
+import dev.kelpfs.admin.health.OfflineFiler;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.rpc.ProcessFlags;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.cluster.Health.DownServer;
-import dev.kelpfs.shell.cluster.Members.Member;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
-import dev.kelpfs.shell.topology.DataCenterView;
-import dev.kelpfs.shell.topology.NodeView;
-import dev.kelpfs.shell.topology.RackView;
-import dev.kelpfs.wire.volume.VolumeServerStatusRequest;
 import java.io.PrintStream;
-import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -82,40 +84,41 @@ public final class ClusterPsCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         boolean json = run.wantsJson();
-        MasterRpc masters = run.session().masters();
-        String group = run.session().filerGroup();
-        ClusterTopology topology = ClusterTopology.fetch(masters);
+        MasterRpc masters = run.admin().masters();
+        String group = run.admin().filerGroup();
+        ClusterView topology = masters.cluster();
         ServerAddress leader = masters.leader();
-        Health health = Health.fetch(masters, List.of(leader));
+        MasterReports health = MasterReports.ofLeader(masters);
         List<ServerFlags> flags = run.flags().isOn("flags") ? flags(run, topology) : List.of();
-        List<Member> filers = Members.of(masters, "filer", group);
+
         Processes processes = new Processes(
                 Members.masters(masters).stream().map(ServerAddress::toString).toList(),
                 leader.toString(),
                 Members.of(masters, "broker", group),
                 Members.of(masters, "s3", group),
-                filers,
-                FilerGroupHealth.fetch(
-                                run.session().channels(),
-                                filers.stream().map(Member::address).toList())
+                Members.of(masters, "filer", group),
+                FilerGroupHealth.fetch(run.admin().servers(), Members.addresses(masters, "filer", group))
                         .members(),
-                servers(run, topology),
+                topology.servers().stream()
+                        .sorted(Comparator.comparing(StorageServer::dataCenter)
+                                .thenComparing(StorageServer::rack)
+                                .thenComparing(StorageServer::id))
+                        .map(server -> server(run, server))
+                        .toList(),
                 health.down(),
-                health.filers(),
+                health.offlineFilers(),
                 flags);
         if (json) {
             run.json(processes);
         } else {
-            print(processes, topology, run.out());
+            print(processes, run.out());
             printFlags(flags, run.out());
         }
     }
 
-    private static List<ServerFlags> flags(CommandRun run, ClusterTopology topology) throws ServerCallException {
-        return Members.allServers(
-                        run.session().masters(), topology, run.session().filerGroup())
-                .stream()
-                .map(server -> ServerFlags.fetch(run.session().channels(), server))
+    private static List<ServerFlags> flags(CommandRun run, ClusterView topology) throws ServerCallException {
+        return Members.allServers(run.admin().masters(), topology, run.admin().filerGroup()).stream()
+                .map(server -> ServerFlags.fetch(run.admin().channels(), server))
                 .toList();
     }
 
@@ -141,34 +144,20 @@ public final class ClusterPsCommand implements ShellCommand {
         }
     }
 
-    private static List<Server> servers(CommandRun run, ClusterTopology topology) {
-        List<Server> servers = new ArrayList<>();
-        for (DataCenterView center : topology.dataCenters()) {
-            for (RackView rack : center.racks()) {
-                for (NodeView node : rack.nodes()) servers.add(server(run, center.id(), rack.id(), node));
-            }
-        }
-        return servers;
-    }
-
-    private static Server server(CommandRun run, String center, String rack, NodeView node) {
-        if (node.server().isEmpty()) return new Server(center, rack, node.address(), "", "invalid address");
+    private static Server server(CommandRun run, StorageServer server) {
+        String address = server.address().toString();
         try {
-            String version = run.session()
-                    .volumeServers()
-                    .send(
-                            "status request",
-                            node.server().get(),
-                            MasterRpc.SHORT_TIMEOUT,
-                            stub -> stub.volumeServerStatus(VolumeServerStatusRequest.getDefaultInstance()))
+            String version = run.admin()
+                    .servers()
+                    .status("status request", server.address(), MasterRpc.SHORT_TIMEOUT)
                     .getVersion();
-            return new Server(center, rack, node.address(), version, "");
+            return new Server(server.dataCenter(), server.rack(), address, version, "");
         } catch (ServerCallException e) {
-            return new Server(center, rack, node.address(), "", String.valueOf(e.getMessage()));
+            return new Server(server.dataCenter(), server.rack(), address, "", String.valueOf(e.getMessage()));
         }
     }
 
-    private static void print(Processes processes, ClusterTopology topology, PrintStream out) {
+    private static void print(Processes processes, PrintStream out) {
         out.println("* masters " + processes.masters().size());
         for (String master : processes.masters()) {
             out.println("  * " + master + (master.equals(processes.leader()) ? " (leader)" : ""));
@@ -178,16 +167,15 @@ public final class ClusterPsCommand implements ShellCommand {
         printMembers("filers", processes.filers(), out);
         printList("metadata replicas", processes.metadataReplicas(), out);
         out.println("* volume servers " + processes.volumeServers().size());
-        for (DataCenterView center : topology.dataCenters()) {
-            out.println("  * data center " + center.id());
-            for (RackView rack : center.racks()) {
-                out.println("    * rack " + rack.id());
-                processes.volumeServers().stream()
-                        .filter(server -> server.dataCenter().equals(center.id())
-                                && server.rack().equals(rack.id()))
-                        .forEach(server -> out.println("      * " + server.address() + " "
-                                + (server.error().isEmpty() ? server.version() : "(" + server.error() + ")")));
-            }
+        Server previous = null;
+        for (Server server : processes.volumeServers()) {
+            boolean isNewCenter = previous == null || !previous.dataCenter.equals(server.dataCenter);
+            if (isNewCenter) out.println("  * data center " + server.dataCenter);
+            if (previous == null || isNewCenter || !previous.rack.equals(server.rack))
+                out.println("    * rack " + server.rack);
+            out.println("      * " + server.address + " "
+                    + (server.error.isEmpty() ? server.version : "(" + server.error + ")"));
+            previous = server;
         }
         printList("offline volume servers", processes.down(), out);
         printList("offline filers", processes.filersAway(), out);

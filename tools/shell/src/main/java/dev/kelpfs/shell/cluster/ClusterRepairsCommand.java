@@ -1,9 +1,11 @@
 package dev.kelpfs.shell.cluster;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.health.MasterReports;
+import dev.kelpfs.admin.health.RepairRow;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.kelp.AutomaticRepair;
@@ -88,11 +90,10 @@ public final class ClusterRepairsCommand implements ShellCommand {
                 .count();
         if (changes > 1) throw new CommandException("specify only one of -pause, -resume, -first, -cancel and -MBps");
         if (changes == 1) {
-            run.out().println(run.session().masters().changeRepairs(request(run)));
+            run.out().println(run.admin().masters().changeRepairs(request(run)));
             return;
         }
-        Health health = Health.fetch(
-                run.session().masters(), List.of(run.session().masters().leader()));
+        MasterReports health = MasterReports.ofLeader(run.admin().masters());
         if (health.repairs().isEmpty())
             throw new CommandException("the leader is a SeaweedFS master, which has no automatic repair");
         if (json) run.json(repairs(health));
@@ -125,7 +126,7 @@ public final class ClusterRepairsCommand implements ShellCommand {
                 "-" + flag + " must be a volume id between 1 and 4294967295, got " + Long.toUnsignedString(id));
     }
 
-    private static Repairs repairs(Health health) {
+    private static Repairs repairs(MasterReports health) {
         RepairInstructions instructions = health.instructions();
         List<AutomaticRepair> kinds = health.repairs();
         return new Repairs(
@@ -152,7 +153,7 @@ public final class ClusterRepairsCommand implements ShellCommand {
                 .toList();
     }
 
-    private static void print(Health health, PrintStream out) {
+    private static void print(MasterReports health, PrintStream out) {
         held(health.repairs()).forEach(reason -> out.println("repairs on hold for " + reason));
         if (health.instructions().getBytesPerSecond() > 0) {
             out.println("rate limit per copy: " + (health.instructions().getBytesPerSecond() >> MEBI_SHIFT) + " MiB/s");

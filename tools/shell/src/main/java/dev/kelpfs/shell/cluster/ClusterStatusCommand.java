@@ -1,15 +1,15 @@
 package dev.kelpfs.shell.cluster;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.DiskShards;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
-import dev.kelpfs.shell.topology.DiskUsage;
-import dev.kelpfs.shell.topology.EcRow;
-import dev.kelpfs.shell.topology.VolumeRow;
 import java.util.List;
 
 /** The {@code cluster.status} command. */
@@ -63,9 +63,8 @@ public final class ClusterStatusCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         boolean json = run.wantsJson();
-        MasterRpc masters = run.session().masters();
-        Status status = status(
-                ClusterTopology.fetch(masters), run.session().lock().holder().orElse(""));
+        MasterRpc masters = run.admin().masters();
+        Status status = status(masters.cluster(), run.admin().lock().holder().orElse(""));
         if (json) {
             run.json(status);
             return;
@@ -83,27 +82,25 @@ public final class ClusterStatusCommand implements ShellCommand {
                         + size(status.codedBytes));
     }
 
-    private static Status status(ClusterTopology topology, String lockedBy) {
-        List<VolumeRow> copies = topology.volumes().toList();
-        List<EcRow> ecVolumes = topology.ecVolumes().toList();
+    private static Status status(ClusterView cluster, String lockedBy) {
+        List<StorageServer> servers = cluster.servers();
         return new Status(
                 lockedBy,
-                topology.dataCenters().size(),
-                topology.dataCenters().stream()
-                        .mapToLong(center -> center.racks().size())
+                servers.stream().map(StorageServer::dataCenter).distinct().count(),
+                servers.stream().map(StorageServer::rackName).distinct().count(),
+                servers.size(),
+                cluster.plain().size(),
+                cluster.replicas().count(),
+                cluster.replicas().filter(VolumeReplica::readOnly).count(),
+                servers.stream()
+                        .flatMap(server -> server.slots().values().stream())
+                        .mapToLong(StorageServer.Slots::max)
                         .sum(),
-                topology.nodes().count(),
-                copies.stream().map(VolumeRow::id).distinct().count(),
-                copies.size(),
-                copies.stream().filter(VolumeRow::readOnly).count(),
-                topology.usage().stream().mapToLong(DiskUsage::maxVolumes).sum(),
-                copies.stream().mapToLong(VolumeRow::size).sum(),
-                copies.stream()
-                        .mapToLong(replica -> Math.max(0, replica.fileCount() - replica.deleteCount()))
-                        .sum(),
-                ecVolumes.stream().map(EcRow::id).distinct().count(),
-                ecVolumes.stream().mapToLong(row -> row.shards().size()).sum(),
-                ecVolumes.stream().mapToLong(EcRow::totalSize).sum());
+                cluster.replicas().mapToLong(VolumeReplica::bytes).sum(),
+                cluster.replicas().mapToLong(VolumeReplica::liveFiles).sum(),
+                cluster.ecVolumes().size(),
+                servers.stream().mapToLong(StorageServer::shards).sum(),
+                cluster.diskShards().stream().mapToLong(DiskShards::bytes).sum());
     }
 
     private static String size(long bytes) {

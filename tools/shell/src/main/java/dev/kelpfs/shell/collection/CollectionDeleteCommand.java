@@ -1,17 +1,17 @@
 package dev.kelpfs.shell.collection;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.CurrentFiler;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.CurrentFiler;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.master.CollectionDeleteRequest;
 import io.grpc.Status;
@@ -71,9 +71,9 @@ public final class CollectionDeleteCommand implements ShellCommand {
         run.rejectArguments();
         String name = run.required("collection");
         String collection = name.equals(UNNAMED) ? "" : name;
-        MasterRpc masters = run.session().masters();
+        MasterRpc masters = run.admin().masters();
         long replicas = replicas(masters, collection);
-        if (replicas == 0 && !CollectionListCommand.names(masters).contains(collection)) {
+        if (replicas == 0 && !masters.collections().contains(collection)) {
             throw new CommandException(
                     "collection " + name + " not found; run collection.list to see the available collections");
         }
@@ -97,7 +97,7 @@ public final class CollectionDeleteCommand implements ShellCommand {
                 throw new CommandException("collection " + name + " was deleted, but servers still report "
                         + replicas(masters, collection) + " replicas of its volumes; check again with volume.list");
             }
-            run.session().pause().sleep(POLL_INTERVAL);
+            run.admin().ticker().sleep(POLL_INTERVAL);
         }
         run.out().println("collection " + name + " is deleted");
     }
@@ -108,10 +108,10 @@ public final class CollectionDeleteCommand implements ShellCommand {
      */
     private static void requireNoBucket(CommandRun run, String collection) throws CommandException {
         if (collection.isEmpty()) return;
-        CurrentFiler current = run.session().filer();
+        CurrentFiler current = run.admin().filer();
         try {
             requireNoBucket(run, collection, current.client(), current.address());
-            for (ServerAddress other : current.others(run.session().masters().filers())) {
+            for (ServerAddress other : current.others(run.admin().masters().filers())) {
                 try (FilerClient filer = current.connect(other)) {
                     requireNoBucket(run, collection, filer, other);
                 }
@@ -146,12 +146,12 @@ public final class CollectionDeleteCommand implements ShellCommand {
     }
 
     private static long replicas(MasterRpc masters, String collection) throws ServerCallException {
-        ClusterTopology topology = ClusterTopology.fetch(masters);
-        return topology.volumes()
-                        .filter(volume -> volume.collection().equals(collection))
+        ClusterView cluster = masters.cluster();
+        return cluster.replicas()
+                        .filter(replica -> replica.info().getCollection().equals(collection))
                         .count()
-                + topology.ecVolumes()
-                        .filter(volume -> volume.collection().equals(collection))
+                + cluster.diskShards().stream()
+                        .filter(shards -> shards.info().getCollection().equals(collection))
                         .count();
     }
 }

@@ -1,14 +1,15 @@
 package dev.kelpfs.shell.collection;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
-import dev.kelpfs.wire.master.CollectionListRequest;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** The {@code collection.list} command. */
 public final class CollectionListCommand implements ShellCommand {
@@ -39,27 +40,18 @@ public final class CollectionListCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         boolean json = run.wantsJson();
-        MasterRpc masters = run.session().masters();
-        List<CollectionTotals.Total> totals = CollectionTotals.of(ClusterTopology.fetch(masters), names(masters));
+        MasterRpc masters = run.admin().masters();
+        Map<String, CollectionTotals> byName = CollectionTotals.byName(masters.cluster());
+        List<CollectionTotals> totals = Stream.concat(masters.collections().stream(), byName.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(name -> CollectionTotals.of(byName, name))
+                .toList();
         if (json) {
             run.json(totals);
             return;
         }
         totals.forEach(total -> run.out().println(total));
         run.out().println("Total " + totals.size() + " collections.");
-    }
-
-    /** Returns the names of the collections that have regular or erasure-coded volumes. */
-    public static List<String> names(MasterRpc masters) throws ServerCallException {
-        CollectionListRequest request = CollectionListRequest.newBuilder()
-                .setIncludeNormalVolumes(true)
-                .setIncludeEcVolumes(true)
-                .build();
-        return masters
-                .callLeader("listing collections", MasterRpc.SHORT_TIMEOUT, stub -> stub.collectionList(request))
-                .getCollectionsList()
-                .stream()
-                .map(collection -> collection.getName())
-                .toList();
     }
 }

@@ -1,7 +1,8 @@
 package dev.kelpfs.shell.collection;
 
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.core.WildcardPattern;
 import dev.kelpfs.shell.command.CommandRun;
 import java.util.function.Predicate;
 
@@ -19,8 +20,18 @@ public final class KnownCollections {
      */
     public static void requireMatch(CommandRun run, String given, Predicate<String> matches)
             throws CommandException, ServerCallException {
-        if (CollectionListCommand.names(run.session().masters()).stream().anyMatch(matches)) return;
+        if (run.admin().masters().collections().stream().anyMatch(matches)) return;
         throw new CommandException(
                 "collection " + given + " not found; run collection.list to see the available collections");
+    }
+
+    /**
+     * Returns whether a collection matches a pattern.
+     *
+     * @param pattern empty for all collections; {@code _default} for the unnamed collection
+     */
+    public static boolean matches(String pattern, String collection) {
+        if (pattern.isEmpty()) return true;
+        return pattern.equals("_default") ? collection.isEmpty() : new WildcardPattern(pattern).matches(collection);
     }
 }

@@ -1,5 +1,8 @@
 package dev.kelpfs.shell.command;
 
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.shell.progress.Progress;
@@ -14,12 +17,28 @@ import java.util.List;
  * @param err stream for all other messages
  */
 public record CommandRun(
-        FlagValues flags, List<String> arguments, ShellSession session, PrintStream out, PrintStream err) {
+        FlagValues flags, List<String> arguments, ShellSession session, PrintStream out, PrintStream err)
+        implements Reporter {
     /** The output format flag of listing commands. */
     public static final Flag FORMAT = Flag.text("o", "text", "output format: text or json");
 
     public CommandRun {
         arguments = List.copyOf(arguments);
+    }
+
+    public Admin admin() {
+        return session.admin();
+    }
+
+    /** Prints a message, to the error stream if the result is JSON. */
+    @Override
+    public void message(String text) {
+        (isMachineReadable() ? err : out).println(text);
+    }
+
+    @Override
+    public void warning(String text) {
+        err.println(text);
     }
 
     /** Returns whether JSON output was requested; for commands that have the {@link #FORMAT} flag. */
@@ -42,6 +61,7 @@ public record CommandRun(
      *
      * @param unit the unit being counted, e.g. "files"; empty to count only bytes
      */
+    @Override
     public Progress progress(String label, String unit) {
         return session.progress().start(label, unit, isMachineReadable());
     }
@@ -69,14 +89,12 @@ public record CommandRun(
      * Throws unless the admin lock is held. Used by commands that modify the cluster only when certain flags are set.
      */
     public void requireLock() throws CommandException {
-        if (holdsLock()) return;
-        throw new CommandException(
-                session.lock().isLost() ? lockLost() : "changing the cluster requires the admin lock; run lock first");
+        admin().requireLock();
     }
 
     /** Returns the error message for a command that lost the lock between two steps. */
     public String lockLost() {
-        return session.lock().lossMessage();
+        return session.admin().lock().lossMessage();
     }
 
     /**
@@ -84,6 +102,6 @@ public record CommandRun(
      * check this between steps, because once the lock is lost another administrator may change the cluster.
      */
     public boolean holdsLock() {
-        return session.lock().confirm();
+        return session.admin().lock().confirm();
     }
 }

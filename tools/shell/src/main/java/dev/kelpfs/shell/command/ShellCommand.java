@@ -1,7 +1,8 @@
 package dev.kelpfs.shell.command;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
 import java.io.IOException;
 
 /** A shell command. Implementations are stateless. */
@@ -32,5 +33,5 @@ public interface ShellCommand {
      * @throws IOException if a filer rejects a request or is unreachable, or a local file cannot be accessed
      * @throws InterruptedException if the shell is shutting down
      */
-    void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException;
+    void run(CommandRun run) throws CommandException, IOException, InterruptedException;
 }

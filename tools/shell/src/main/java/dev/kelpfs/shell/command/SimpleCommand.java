@@ -1,8 +1,8 @@
 package dev.kelpfs.shell.command;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
 import java.io.IOException;
 import java.util.List;
 
@@ -12,7 +12,7 @@ public record SimpleCommand(String name, String summary, String description, Lis
     /** The command's implementation; see {@link ShellCommand#run}. */
     @FunctionalInterface
     public interface Body {
-        void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException;
+        void run(CommandRun run) throws CommandException, IOException, InterruptedException;
     }
 
     @Override
@@ -21,7 +21,7 @@ public record SimpleCommand(String name, String summary, String description, Lis
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException {
+    public void run(CommandRun run) throws CommandException, IOException, InterruptedException {
         run.rejectArguments();
         body.run(run);
     }

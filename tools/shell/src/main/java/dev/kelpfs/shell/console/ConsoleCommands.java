@@ -1,14 +1,14 @@
 package dev.kelpfs.shell.console;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.audit.ConsoleSession;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
-import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +18,6 @@ import java.util.List;
 public final class ConsoleCommands {
     private static final Flag ID = Flag.text("id", "", "session id, as shown by console.session.list");
     private static final Flag USER = Flag.text("user", "", "end all sessions of this user");
-    private static final int PAGE_SIZE = 1000;
 
     private ConsoleCommands() {}
 
@@ -64,25 +63,21 @@ public final class ConsoleCommands {
                         ConsoleCommands::end));
     }
 
-    private static List<ConsoleSession> sessions(CommandRun run) throws ServerCallException, IOException {
-        FilerClient filer = run.session().filer().client();
-        Instant now = run.session().clock().instant();
+    private static List<ConsoleSession> sessions(CommandRun run) throws IOException {
+        FilerClient filer = run.admin().filer().client();
+        Instant now = run.admin().clock().instant();
         List<ConsoleSession> found = new ArrayList<>();
-        List<Entry> page = List.of();
-        do {
-            page = filer.list(
-                    ConsoleSession.DIRECTORY.toString(),
-                    page.isEmpty() ? "" : page.getLast().getName(),
-                    "",
-                    PAGE_SIZE);
-            page.forEach(file -> ConsoleSession.read(file)
-                    .filter(session -> !session.isExpired(now))
-                    .ifPresent(found::add));
-        } while (page.size() == PAGE_SIZE);
+        new EntryWalk(filer)
+                .children(
+                        ConsoleSession.DIRECTORY.toString(),
+                        "",
+                        (_, file) -> ConsoleSession.read(file)
+                                .filter(session -> !session.isExpired(now))
+                                .ifPresent(found::add));
         return found;
     }
 
-    private static void list(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void list(CommandRun run) throws CommandException, IOException {
         List<SessionRow> all = sessions(run).stream().map(SessionRow::of).toList();
         if (run.wantsJson()) run.json(all);
         else
@@ -91,7 +86,7 @@ public final class ConsoleCommands {
                             + each.used + "\tfrom:" + each.address + "\t" + each.browser));
     }
 
-    private static void end(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void end(CommandRun run) throws CommandException, IOException {
         String id = run.flags().text(ID.name());
         String user = run.flags().text(USER.name());
         if (id.isEmpty() == user.isEmpty()) throw new CommandException("specify exactly one of -id and -user");
@@ -101,7 +96,7 @@ public final class ConsoleCommands {
         if (found.isEmpty())
             throw new CommandException("session not found; run console.session.list to see the active sessions");
         for (ConsoleSession each : found) {
-            run.session()
+            run.admin()
                     .filer()
                     .client()
                     .delete(DeleteEntryRequest.newBuilder()

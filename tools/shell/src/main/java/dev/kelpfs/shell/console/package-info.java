@@ -1,5 +1,5 @@
 /**
- * Console login sessions. {@link dev.kelpfs.shell.console.ConsoleSession} is the record that the filer stores for all
+ * Console login sessions. {@link dev.kelpfs.admin.audit.ConsoleSession} is the record that the filer stores for all
  * consoles.
  */
 @NullMarked

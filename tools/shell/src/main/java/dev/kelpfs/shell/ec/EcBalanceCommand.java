@@ -1,16 +1,16 @@
 package dev.kelpfs.shell.ec;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.repair.ec.EcCluster;
-import dev.kelpfs.repair.ec.EcServer;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.StorageServer;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.ShardBalance;
 import dev.kelpfs.repair.ec.ShardBalancing;
-import dev.kelpfs.repair.ec.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
@@ -68,7 +68,7 @@ public final class EcBalanceCommand implements ShellCommand {
         EcCommands.requireDiskType(run);
         boolean apply = EcCommands.applies(run);
         boolean json = run.wantsJson();
-        EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
+        ClusterView cluster = run.admin().masters().cluster();
         Predicate<VolumeShards> selected =
                 EcCommands.selected("volumeIds", run, cluster).and(EcCommands.inCollection(run));
         ShardBalancing balancing = new ShardBalancing(EcCommands.context(run));
@@ -96,17 +96,17 @@ public final class EcBalanceCommand implements ShellCommand {
     }
 
     /** Filters out volumes whose plan also involves other data centers. */
-    private static List<ShardBalance.Steps> within(String dataCenter, EcCluster cluster, List<ShardBalance.Steps> plan)
-            throws CommandException {
+    private static List<ShardBalance.Steps> within(
+            String dataCenter, ClusterView cluster, List<ShardBalance.Steps> plan) throws CommandException {
         if (dataCenter.isEmpty()) return plan;
         Set<ServerAddress> inDataCenter = cluster.servers().stream()
                 .filter(server -> server.dataCenter().equals(dataCenter))
-                .map(EcServer::address)
+                .map(StorageServer::address)
                 .collect(Collectors.toSet());
         if (inDataCenter.isEmpty()) {
             throw new CommandException("no servers in data center " + dataCenter + "; known data centers: "
                     + cluster.servers().stream()
-                            .map(EcServer::dataCenter)
+                            .map(StorageServer::dataCenter)
                             .distinct()
                             .sorted()
                             .toList());
@@ -116,8 +116,8 @@ public final class EcBalanceCommand implements ShellCommand {
                 .toList();
     }
 
-    private static EcCluster mountLeftovers(
-            ShardBalancing balancing, EcCluster cluster, Predicate<VolumeShards> selected)
+    private static ClusterView mountLeftovers(
+            ShardBalancing balancing, ClusterView cluster, Predicate<VolumeShards> selected)
             throws CommandException, InterruptedException {
         try {
             return balancing.mountLeftovers(cluster, selected);

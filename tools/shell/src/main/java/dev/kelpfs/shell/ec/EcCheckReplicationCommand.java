@@ -1,11 +1,12 @@
 package dev.kelpfs.shell.ec;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.repair.ec.EcCluster;
-import dev.kelpfs.repair.ec.VolumeShards;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.ArrayList;
@@ -86,10 +87,10 @@ public final class EcCheckReplicationCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException {
+    public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         boolean json = run.wantsJson();
-        EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
+        ClusterView cluster = run.admin().masters().cluster();
         List<Row> unhealthy = cluster.ecVolumes().values().stream()
                 .filter(EcCommands.selected("volumeIds", run, cluster))
                 .map(Row::of)

@@ -1,20 +1,17 @@
 package dev.kelpfs.shell.ec;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.ec.EcCluster;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
-import dev.kelpfs.repair.ec.ReportedRatios;
-import dev.kelpfs.repair.ec.ShardRatios;
-import dev.kelpfs.repair.ec.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.collection.KnownCollections;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.progress.Progress;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.shell.volume.VolumeIdFlags;
-import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -30,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Collectors;
 
 /** Helpers shared by the erasure coding commands. */
 final class EcCommands {
@@ -51,11 +49,6 @@ final class EcCommands {
 
     private EcCommands() {}
 
-    /** Returns whether a volume is on the given disk type; an empty type means hdd. */
-    static boolean isOnDiskType(VolumeInformationMessage volume, String diskType) {
-        return diskType.equals(volume.getDiskType().isEmpty() ? "hdd" : volume.getDiskType());
-    }
-
     /**
      * Validates {@code -diskType}. Servers choose the disk for a shard themselves, so a disk type can be honored only
      * if all disks in the cluster are of that type.
@@ -65,12 +58,10 @@ final class EcCommands {
     static void requireDiskType(CommandRun run) throws CommandException, ServerCallException {
         String requested = run.flags().text("diskType");
         if (requested.isEmpty()) return;
-        Set<String> types = new TreeSet<>();
-        ClusterTopology.response(run.session().masters()).getTopologyInfo().getDataCenterInfosList().stream()
-                .flatMap(center -> center.getRackInfosList().stream())
-                .flatMap(rack -> rack.getDataNodeInfosList().stream())
-                .flatMap(node -> node.getDiskInfosMap().keySet().stream())
-                .forEach(type -> types.add(type.isEmpty() ? "hdd" : type));
+        Set<String> types = run.admin().masters().cluster().servers().stream()
+                .flatMap(server -> server.slots().keySet().stream())
+                .map(DiskType::readable)
+                .collect(Collectors.toCollection(TreeSet::new));
         if (types.equals(Set.of(requested))) return;
         throw new CommandException("cannot honor -diskType=" + requested + ": the cluster has disk types " + types
                 + ", and each server chooses the disk itself; omit the flag");
@@ -104,31 +95,20 @@ final class EcCommands {
         void on(T volume) throws StepFailedException, InterruptedException;
     }
 
-    /**
-     * Creates the context for operations. It caches the volumes' shard ratios, so that refreshing the cluster view is
-     * cheap.
-     */
     static EcContext context(CommandRun run) {
-        ShardRatios ratios = new ReportedRatios(run.session().channels());
         return new EcContext(
-                run.session().channels(),
-                run.session().random(),
-                () -> cluster(run, ratios),
+                run.admin().channels(),
+                run.admin().random(),
+                () -> cluster(run),
                 run::holdsLock,
-                run.session().pause()::sleep,
-                step -> (run.isMachineReadable() ? run.err() : run.out()).println(step));
+                run.admin().ticker(),
+                run::message);
     }
 
-    /** Returns the master's current view of the cluster. */
-    static EcCluster cluster(CommandRun run) throws StepFailedException {
-        return cluster(run, new ReportedRatios(run.session().channels()));
-    }
-
-    private static EcCluster cluster(CommandRun run, ShardRatios ratios) throws StepFailedException {
+    private static ClusterView cluster(CommandRun run) throws StepFailedException {
         try {
-            return EcCluster.of(
-                    ClusterTopology.response(run.session().masters()).getTopologyInfo(), ratios);
-        } catch (ServerCallException | IllegalArgumentException e) {
+            return run.admin().masters().cluster();
+        } catch (ServerCallException e) {
             throw new StepFailedException("cannot get the cluster topology from the master: " + e.getMessage(), e);
         }
     }
@@ -156,7 +136,7 @@ final class EcCommands {
      * Returns a filter for the volumes listed in a flag, or for all volumes if the flag is empty. Listed volumes must
      * be erasure-coded.
      */
-    static Predicate<VolumeShards> selected(String flag, CommandRun run, EcCluster cluster) throws CommandException {
+    static Predicate<VolumeShards> selected(String flag, CommandRun run, ClusterView cluster) throws CommandException {
         Set<VolumeId> ids = new HashSet<>();
         for (long id : VolumeIdFlags.list(run.flags().text(flag))) {
             VolumeId volume = new VolumeId((int) id);
@@ -243,6 +223,6 @@ final class EcCommands {
                 threads.shutdownNow();
             }
         }
-        if (!problems.isEmpty()) throw new CommandException(String.join("; ", problems));
+        CommandException.throwIfAny(problems);
     }
 }

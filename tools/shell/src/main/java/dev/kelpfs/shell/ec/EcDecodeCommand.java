@@ -1,15 +1,15 @@
 package dev.kelpfs.shell.ec;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.repair.ec.EcCluster;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.ec.VolumeDecoding;
-import dev.kelpfs.repair.ec.VolumeShards;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.volume.VolumeIdFlags;
@@ -67,13 +67,13 @@ public final class EcDecodeCommand implements ShellCommand {
         boolean apply = run.flags().isOn("apply");
         if (apply) run.requireLock();
         List<VolumeId> ids = run.flags().text("volumeId").isEmpty()
-                ? selected(run, context)
+                ? selected(run)
                 : List.of(new VolumeId((int) VolumeIdFlags.parse(run.flags().text("volumeId"))));
         if (apply) {
             EcCommands.eachVolume(run, "decoding", ids, id -> id, 1, new VolumeDecoding(context)::decode);
             return;
         }
-        EcCluster cluster = EcCommands.require(context.master()::cluster);
+        ClusterView cluster = run.admin().masters().cluster();
         List<Row> rows = new ArrayList<>();
         for (VolumeId id : ids) {
             VolumeShards volume = cluster.ecVolumes().get(id);
@@ -95,10 +95,10 @@ public final class EcDecodeCommand implements ShellCommand {
                             + row.shards);
     }
 
-    private static List<VolumeId> selected(CommandRun run, EcContext context) throws CommandException {
+    private static List<VolumeId> selected(CommandRun run) throws CommandException, ServerCallException {
         // Require -collection, so that a whole cluster cannot be decoded by accident.
         Predicate<String> collections = EcCommands.collections(run.required("collection"));
-        EcCluster cluster = EcCommands.require(context.master()::cluster);
+        ClusterView cluster = run.admin().masters().cluster();
         List<VolumeId> ids = cluster.ecVolumes().values().stream()
                 .filter(volume -> collections.test(volume.collection().text()))
                 .map(volume -> volume.id())

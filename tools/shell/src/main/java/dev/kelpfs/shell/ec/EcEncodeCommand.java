@@ -1,22 +1,22 @@
 package dev.kelpfs.shell.ec;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.repair.ec.EcCluster;
+import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.ec.EncodingPlan;
 import dev.kelpfs.repair.ec.EncodingPolicy;
 import dev.kelpfs.repair.ec.FaultTolerance;
 import dev.kelpfs.repair.ec.VolumeEncoding;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.collection.KnownCollections;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.shell.volume.VolumeIdFlags;
 import dev.kelpfs.wire.master.PingRequest;
 import java.time.Duration;
@@ -108,7 +108,7 @@ public final class EcEncodeCommand implements ShellCommand {
         if (!run.flags().text("volumeId").isEmpty())
             ids.add(VolumeIdFlags.parse(run.flags().text("volumeId")));
         EcContext context = EcCommands.context(run);
-        EcCluster cluster = EcCommands.require(context.master()::cluster);
+        ClusterView cluster = run.admin().masters().cluster();
         boolean named = !ids.isEmpty();
         if (!named) ids.addAll(selected(run, cluster, ratio));
         List<EncodingPlan> plans = ids.stream()
@@ -153,7 +153,7 @@ public final class EcEncodeCommand implements ShellCommand {
                 + fragile.get().result().shards().size() + " servers; add servers, free up space, or use -force");
     }
 
-    private static List<Long> selected(CommandRun run, EcCluster cluster, ShardRatio ratio)
+    private static List<Long> selected(CommandRun run, ClusterView cluster, ShardRatio ratio)
             throws CommandException, ServerCallException {
         EncodingPolicy policy;
         try {
@@ -168,9 +168,9 @@ public final class EcEncodeCommand implements ShellCommand {
         } catch (IllegalArgumentException e) {
             throw new CommandException("-collection, -fullPercent or -quietFor: " + e.getMessage());
         }
-        long limitBytes = ClusterTopology.response(run.session().masters()).getVolumeSizeLimitMb() << 20;
+        long limitBytes = run.admin().masters().volumeList().getVolumeSizeLimitMb() << 20;
         // Use the master's clock rather than the shell's, because volume timestamps are set on the server side.
-        long nanos = run.session()
+        long nanos = run.admin()
                 .masters()
                 .callLeader("ping", MasterRpc.SHORT_TIMEOUT, stub -> stub.ping(PingRequest.getDefaultInstance()))
                 .getStartTimeNs();
@@ -178,11 +178,11 @@ public final class EcEncodeCommand implements ShellCommand {
         String disk = run.flags().text("sourceDiskType");
         return cluster.plain().entrySet().stream()
                 .filter(volume -> disk.isEmpty()
-                        || volume.getValue().stream()
-                                .allMatch(replica -> EcCommands.isOnDiskType(replica.volume(), disk)))
+                        || volume.getValue().replicas().stream()
+                                .allMatch(replica -> replica.diskType().equals(new DiskType(disk))))
                 .filter(volume -> !cluster.ecVolumes().containsKey(volume.getKey()))
-                .filter(volume ->
-                        policy.ratio(volume.getValue(), limitBytes, now).isPresent())
+                .filter(volume -> policy.ratio(volume.getValue().replicas(), limitBytes, now)
+                        .isPresent())
                 .map(volume -> volume.getKey().value())
                 .toList();
     }

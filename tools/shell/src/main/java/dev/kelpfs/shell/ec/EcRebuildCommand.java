@@ -1,12 +1,12 @@
 package dev.kelpfs.shell.ec;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.repair.ec.EcCluster;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.ShardRebuild;
-import dev.kelpfs.repair.ec.VolumeShards;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class EcRebuildCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
         EcCommands.requireDiskType(run);
-        EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
+        ClusterView cluster = run.admin().masters().cluster();
         List<VolumeShards> incomplete = cluster.ecVolumes().values().stream()
                 .filter(EcCommands.selected("volumeIds", run, cluster))
                 .filter(EcCommands.inCollection(run))
@@ -94,6 +94,6 @@ public final class EcRebuildCommand implements ShellCommand {
                 .filter(volume -> !volume.isReadable())
                 .map(VolumeShards::tooFewShards)
                 .toList();
-        if (!lost.isEmpty()) throw new CommandException(String.join("; ", lost));
+        CommandException.throwIfAny(lost);
     }
 }

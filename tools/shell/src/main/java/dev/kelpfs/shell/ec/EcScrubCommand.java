@@ -1,13 +1,14 @@
 package dev.kelpfs.shell.ec;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.repair.ec.EcCluster;
-import dev.kelpfs.repair.ec.VolumeShards;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeServers;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -66,11 +67,11 @@ public final class EcScrubCommand implements ShellCommand {
     private record Part(ServerAddress server, List<VolumeShards> volumes) {}
 
     @Override
-    public void run(CommandRun run) throws CommandException, InterruptedException {
+    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
         VolumeScrubMode mode = mode(run.flags().text("mode"));
         List<String> nodes = List.of(run.flags().text("node").split(","));
-        EcCluster cluster = EcCommands.require(() -> EcCommands.cluster(run));
+        ClusterView cluster = run.admin().masters().cluster();
         for (String node : nodes) {
             if (node.isEmpty()
                     || cluster.servers().stream()
@@ -109,7 +110,7 @@ public final class EcScrubCommand implements ShellCommand {
             throws StepFailedException {
         ScrubEcVolumeRequest.Builder request = ScrubEcVolumeRequest.newBuilder().setMode(mode);
         part.volumes.forEach(volume -> request.addVolumeIds(volume.id().bits()));
-        ScrubEcVolumeResponse found = new VolumeServers(run.session().channels())
+        ScrubEcVolumeResponse found = new VolumeServers(run.admin().channels())
                 .invoke(
                         "scrub its shards",
                         part.server,

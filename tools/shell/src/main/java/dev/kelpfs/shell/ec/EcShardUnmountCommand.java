@@ -1,13 +1,14 @@
 package dev.kelpfs.shell.ec;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.repair.ec.VolumeShards;
+import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeServers;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.volume.VolumeIdFlags;
@@ -58,11 +59,10 @@ public final class EcShardUnmountCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException {
+    public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         VolumeId id = new VolumeId((int) VolumeIdFlags.parse(run.required("volumeId")));
-        VolumeShards volume =
-                EcCommands.require(() -> EcCommands.cluster(run)).ecVolumes().get(id);
+        VolumeShards volume = run.admin().masters().cluster().ecVolumes().get(id);
         if (volume == null) throw new CommandException("erasure-coded volume " + id + " not found");
         List<Shard> all = new ArrayList<>();
         volume.shards().forEach((server, bits) -> {
@@ -116,7 +116,7 @@ public final class EcShardUnmountCommand implements ShellCommand {
 
     private static void unmount(CommandRun run, VolumeShards volume, Shard shard) throws CommandException {
         if (!run.holdsLock()) throw new CommandException(run.lockLost());
-        VolumeServers servers = new VolumeServers(run.session().channels());
+        VolumeServers servers = new VolumeServers(run.admin().channels());
         VolumeEcShardsUnmountRequest unmount = VolumeEcShardsUnmountRequest.newBuilder()
                 .setVolumeId(volume.id().bits())
                 .addShardIds(shard.number)

@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.wire.filer.EventNotification;

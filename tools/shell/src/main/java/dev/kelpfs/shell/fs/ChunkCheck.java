@@ -1,12 +1,12 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.rpc.ErrorCode;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.command.ShellSession;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.master.Location;
@@ -54,8 +54,9 @@ public final class ChunkCheck {
                 .setNeedleId(id.key().bits())
                 .build();
         try {
-            VolumeNeedleStatusResponse status = session.volumeServers()
-                    .send(
+            VolumeNeedleStatusResponse status = session.admin()
+                    .servers()
+                    .volumeServer(
                             "status request for chunk " + id,
                             server,
                             MasterRpc.SHORT_TIMEOUT,
@@ -74,7 +75,7 @@ public final class ChunkCheck {
 
     private boolean isReadable(FileId id) throws ServerCallException {
         try {
-            return session.filer().client().data().isStored(id);
+            return session.admin().filer().client().data().isStored(id);
         } catch (IOException e) {
             return false;
         }
@@ -87,6 +88,7 @@ public final class ChunkCheck {
                 .addVolumeOrFileIds(volume.toString())
                 .build();
         List<ServerAddress> found = session
+                .admin()
                 .masters()
                 .callLeader("lookup of volume " + volume, MasterRpc.SHORT_TIMEOUT, stub -> stub.lookupVolume(request))
                 .getVolumeIdLocationsList()

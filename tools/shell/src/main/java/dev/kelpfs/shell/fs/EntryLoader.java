@@ -1,10 +1,12 @@
 package dev.kelpfs.shell.fs;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.MetadataFile;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
@@ -50,7 +52,7 @@ final class EntryLoader {
      */
     EntryLoader(CommandRun run, int concurrency) throws CommandException, ServerCallException {
         this.run = run;
-        this.filer = run.session().filer().client();
+        this.filer = run.admin().filer().client();
         this.concurrency = concurrency;
         this.permits = new Semaphore(concurrency);
         this.data = new FileVerification(filer, new ChunkCheck(run.session()));
@@ -106,7 +108,7 @@ final class EntryLoader {
 
     private ReferencedChunks usedData() throws IOException {
         try (Progress progress = run.progress("reading metadata", "entries")) {
-            return new ReferencedChunks(filer, run.session().random(), progress);
+            return new ReferencedChunks(filer, run.admin().random(), progress);
         }
     }
 

@@ -2,8 +2,9 @@ package dev.kelpfs.shell.fs;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -71,8 +72,7 @@ public final class FileVerification {
      *
      * @param filter selects the files to check
      */
-    public void below(String directory, Predicate<Entry> filter, Reporter reporter)
-            throws IOException, ServerCallException {
+    public void below(String directory, Predicate<Entry> filter, Reporter reporter) throws IOException {
         check(visitor -> new EntryWalk(filer).below(directory, visitor), filter, reporter);
     }
 
@@ -80,7 +80,7 @@ public final class FileVerification {
      * Verifies the files from the given source. Problems are ignored for files that were modified after the source read
      * them.
      */
-    void check(Source files, Predicate<Entry> filter, Reporter reporter) throws IOException, ServerCallException {
+    void check(Source files, Predicate<Entry> filter, Reporter reporter) throws IOException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<Task> batch = new ArrayList<>();
             files.visit((parent, entry) -> {
@@ -109,7 +109,7 @@ public final class FileVerification {
         }
     }
 
-    private Result check(Task file) throws IOException, ServerCallException {
+    private Result check(Task file) throws IOException {
         List<FileChunk> all = new ArrayList<>();
         Optional<String> problem = problem(file.entry, all);
         // The file may have been modified or deleted since it was listed.

@@ -1,9 +1,8 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.Entry;
@@ -30,7 +29,7 @@ public final class FsCatCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         if (run.arguments().isEmpty()) throw new CommandException("a file path is required");
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
@@ -41,7 +40,7 @@ public final class FsCatCommand implements ShellCommand {
             if (EntryContent.isEncryptedByGateway(entry)) {
                 throw new CommandException(path + " is encrypted by the S3 gateway and can only be read through S3");
             }
-            FilerClient filer = run.session().filer().client();
+            FilerClient filer = run.admin().filer().client();
             try (InputStream in = filer.data().open(filer.withContent(path, entry))) {
                 in.transferTo(run.out());
             }

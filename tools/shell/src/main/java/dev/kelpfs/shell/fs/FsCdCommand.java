@@ -1,7 +1,6 @@
 package dev.kelpfs.shell.fs;
 
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.io.IOException;
@@ -24,10 +23,10 @@ public final class FsCdCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         String path = run.arguments().isEmpty() ? "/" : Paths.one(run);
-        if (!Selection.isDirectory(run.session().filer().client(), path))
+        if (!Selection.isDirectory(run.admin().filer().client(), path))
             throw new CommandException(path + " is not a directory");
-        run.session().filer().changeDirectory(path);
+        run.session().cwd().changeDirectory(path);
     }
 }

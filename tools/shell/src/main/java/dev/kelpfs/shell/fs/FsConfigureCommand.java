@@ -1,5 +1,8 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.files.PathRules;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.filerclient.FilerClient;
@@ -7,17 +10,13 @@ import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.plan.PlacementFit;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.filer.FilerConf;
 import dev.kelpfs.wire.filer.FilerConf.PathConf;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** The {@code fs.configure} command. */
@@ -69,19 +68,19 @@ public final class FsConfigureCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         run.rejectArguments();
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         String prefix = run.flags().text("locationPrefix");
         boolean isChanging =
                 run.flags().changed().stream().anyMatch(flag -> !flag.name().equals("locationPrefix"));
         if (prefix.isEmpty() && isChanging)
             throw new CommandException("-locationPrefix is required to select the rule to change");
         boolean isDeleting = run.flags().isOn("delete");
-        PathRulesText.Change change = rules -> prefix.isEmpty() ? rules : changed(run, rules, prefix, isDeleting);
+        PathRules.Change change = rules -> prefix.isEmpty() ? rules : changed(run, rules, prefix, isDeleting);
         boolean applies = run.flags().isOn("apply");
-        FilerConf rules = applies ? PathRulesText.change(filer, change) : change.of(PathRulesText.read(filer));
-        run.out().println(PathRulesText.text(rules));
+        FilerConf rules = applies ? PathRules.change(filer, change) : change.of(PathRules.read(filer));
+        run.out().println(PathRules.text(rules));
         if (!prefix.isEmpty() && !isDeleting)
             warnIfUnsatisfiable(run, run.flags().text("replication"));
         if (!applies && !prefix.isEmpty()) run.err().println("dry run: no changes saved; use -apply to save them");
@@ -95,8 +94,7 @@ public final class FsConfigureCommand implements ShellCommand {
             throw new CommandException(
                     "no rule found for " + prefix + "; run fs.configure without flags to list the rules");
         }
-        return PathRulesText.with(
-                rules, prefix, isDeleting ? Optional.empty() : Optional.of(changed(run, rules, prefix)));
+        return PathRules.with(rules, prefix, isDeleting ? Optional.empty() : Optional.of(changed(run, rules, prefix)));
     }
 
     /**
@@ -105,8 +103,7 @@ public final class FsConfigureCommand implements ShellCommand {
      */
     private static void warnIfUnsatisfiable(CommandRun run, String replication) throws ServerCallException {
         if (replication.isEmpty()) return;
-        ClusterView cluster =
-                ClusterView.of(ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of());
+        ClusterView cluster = run.admin().masters().cluster();
         PlacementFit.shortfall(ReplicaPlacement.parse(replication), cluster.servers())
                 .ifPresent(reason -> run.err()
                         .println("warning: writes to this path will fail for now: " + reason
@@ -114,11 +111,7 @@ public final class FsConfigureCommand implements ShellCommand {
     }
 
     private static PathConf changed(CommandRun run, FilerConf rules, String prefix) throws CommandException {
-        PathConf.Builder rule = rules.getLocationsList().stream()
-                .filter(each -> each.getLocationPrefix().equals(prefix))
-                .findFirst()
-                .map(PathConf::toBuilder)
-                .orElse(PathConf.newBuilder().setLocationPrefix(prefix));
+        PathConf.Builder rule = PathRules.rule(rules, prefix).toBuilder();
         setTexts(run, rule);
         if (run.flags().isExplicitlySet("fsync")) rule.setFsync(run.flags().isOn("fsync"));
         if (run.flags().isExplicitlySet("readOnly"))

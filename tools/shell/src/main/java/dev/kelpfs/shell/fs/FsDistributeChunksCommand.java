@@ -1,19 +1,16 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
@@ -23,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The {@code fs.distributeChunks} command. */
@@ -66,20 +62,18 @@ public final class FsDistributeChunksCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         run.rejectArguments();
         String path = Paths.resolve(run, run.required("path"));
         Entry file = Paths.entry(run, path);
         List<FileChunk> chunks = new ArrayList<>();
-        run.session().filer().client().data().visitChunks(file, chunk -> {
+        run.admin().filer().client().data().visitChunks(file, chunk -> {
             if (!chunk.getIsChunkManifest()) chunks.add(chunk);
         });
         chunks.sort(Comparator.comparingLong(FileChunk::getOffset));
         if (chunks.size() < 2)
             throw new CommandException(path + " has " + chunks.size() + " chunks; nothing to distribute");
-        List<ReplicatedVolume> volumes = ClusterView.of(
-                        ClusterTopology.response(run.session().masters()).getTopologyInfo(), Set.of())
-                .volumes();
+        List<ReplicatedVolume> volumes = run.admin().masters().cluster().volumes();
         List<String> owners = new ArrayList<>();
         for (FileChunk chunk : chunks) owners.add(owner(volume(volumes, chunk)));
         List<ReplicatedVolume> targets = compatible(volumes, volume(volumes, chunks.getFirst()));
@@ -126,7 +120,7 @@ public final class FsDistributeChunksCommand implements ShellCommand {
             List<String> owners,
             List<String> planned,
             List<ReplicatedVolume> targets)
-            throws CommandException, ServerCallException, IOException {
+            throws CommandException, IOException {
         Map<FileChunk, VolumeId> moved = new HashMap<>();
         for (int i = 0; i < chunks.size(); i++) {
             String server = planned.get(i);
@@ -136,7 +130,7 @@ public final class FsDistributeChunksCommand implements ShellCommand {
                     .toList();
             moved.put(chunks.get(i), candidates.get(i % candidates.size()).id());
         }
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         int count = EntryChunks.move(
                         filer, Selection.parent(path), file, chunk -> Optional.ofNullable(moved.get(chunk)))
                 .orElseThrow(() -> new CommandException(path + " was modified concurrently; run the command again"));

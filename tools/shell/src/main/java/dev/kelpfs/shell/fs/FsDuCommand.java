@@ -1,10 +1,10 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -40,9 +40,9 @@ public final class FsDuCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         boolean json = run.wantsJson();
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         String path = Paths.oneOrCurrent(run);
         Selection selection = Selection.of(filer, path);
         try (Progress progress = run.progress("scanning", "entries")) {

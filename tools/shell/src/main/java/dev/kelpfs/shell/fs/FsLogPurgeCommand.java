@@ -1,10 +1,10 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
@@ -47,16 +47,15 @@ public final class FsLogPurgeCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         run.rejectArguments();
         long days = run.flags().unsigned("daysAgo");
         if (days < 0 || days > MAX_DAYS) {
             throw new CommandException(
                     "-daysAgo must be between 0 and " + MAX_DAYS + ", got " + Long.toUnsignedString(days));
         }
-        long since =
-                run.session().clock().instant().minus(Duration.ofDays(days)).getEpochSecond();
-        FilerClient filer = run.session().filer().client();
+        long since = run.admin().clock().instant().minus(Duration.ofDays(days)).getEpochSecond();
+        FilerClient filer = run.admin().filer().client();
         List<String> old = new ArrayList<>();
         new EntryWalk(filer).children(LOG, "", (directory, day) -> {
             if (isOld(day, since)) old.add(day.getName());

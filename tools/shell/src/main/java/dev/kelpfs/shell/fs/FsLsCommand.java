@@ -1,12 +1,12 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.Entry;
@@ -47,10 +47,10 @@ public final class FsLsCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         boolean json = run.wantsJson();
         boolean isLong = run.flags().isOn("l");
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         Selection selection = Selection.of(filer, Paths.oneOrCurrent(run));
         long[] count = new long[1];
         new EntryWalk(filer).children(selection.directory(), selection.prefix(), (directory, entry) -> {

@@ -1,27 +1,25 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.collection.KnownCollections;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.master.VolumeListResponse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
-import java.util.Set;
 
 /** The {@code fs.mergeVolumes} command. */
 public final class FsMergeVolumesCommand implements ShellCommand {
@@ -48,8 +46,9 @@ public final class FsMergeVolumesCommand implements ShellCommand {
     @Override
     public String description() {
         return """
-                Drains underused volumes by merging each into a fuller one with the same collection, replication and TTL.
-                Prints the plan; -apply executes it. Files stay readable, because each is updated to point at the new volume
+                Drains underused volumes by merging each into a fuller one with the same collection, replication, TTL and
+                disk type. Prints the plan; -apply executes it.
+                Files stay readable, because each is updated to point at the new volume
                 before its old data is deleted. Afterwards, run volume.deleteEmpty to remove the drained volumes.
                 Examples: fs.mergeVolumes; lock; fs.mergeVolumes -fromVolumeId=3 -toVolumeId=5,6 -apply""";
     }
@@ -60,7 +59,7 @@ public final class FsMergeVolumesCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         run.rejectArguments();
         VolumeMerge merge = plan(run);
         List<String> plan = merge.describe();
@@ -74,7 +73,7 @@ public final class FsMergeVolumesCommand implements ShellCommand {
         else if (!run.flags().isOn("apply")) run.out().println("dry run: no data moved; use -apply to move it");
         if (plan.isEmpty() || !run.flags().isOn("apply")) return;
         run.requireLock();
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         String root = Paths.resolve(run, run.flags().text("dir"));
         if (!root.equals("/") && filer.find(root).isEmpty())
             throw new CommandException("directory " + root + " not found");
@@ -123,10 +122,10 @@ public final class FsMergeVolumesCommand implements ShellCommand {
     }
 
     private static VolumeMerge plan(CommandRun run) throws CommandException, ServerCallException {
-        VolumeListResponse response = ClusterTopology.response(run.session().masters());
+        VolumeListResponse response = run.admin().masters().volumeList();
         long limit = response.getVolumeSizeLimitMb() << 20;
         List<ReplicatedVolume> all =
-                ClusterView.of(response.getTopologyInfo(), Set.of()).volumes();
+                run.admin().masters().view(response.getTopologyInfo()).volumes();
         String collection = run.flags().text("collection");
         if (!collection.equals("*")) {
             KnownCollections.requireMatch(

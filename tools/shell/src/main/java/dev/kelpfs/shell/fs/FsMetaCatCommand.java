@@ -1,8 +1,7 @@
 package dev.kelpfs.shell.fs;
 
 import com.google.protobuf.util.JsonFormat;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.Entry;
@@ -30,7 +29,7 @@ public final class FsMetaCatCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         Entry entry = Paths.entry(run, Paths.one(run));
         run.out().println(JsonFormat.printer().print(entry));
         ByteArrayOutputStream compressed = new ByteArrayOutputStream();

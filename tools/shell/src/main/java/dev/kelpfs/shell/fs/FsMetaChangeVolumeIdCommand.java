@@ -1,12 +1,13 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -62,10 +63,10 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         run.rejectArguments();
         Map<Integer, Integer> volumes = mapping(run);
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         ChunkCheck check = new ChunkCheck(run.session());
         boolean isApplied = run.flags().isOn("apply");
         Counts counts = new Counts();

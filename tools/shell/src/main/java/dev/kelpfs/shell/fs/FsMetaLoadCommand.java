@@ -1,10 +1,9 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.io.IOException;
@@ -45,7 +44,7 @@ public final class FsMetaLoadCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         if (run.arguments().size() != 1) throw new CommandException("expected one argument: the metadata file");
         long concurrency = run.flags().integer("concurrency");
         if (concurrency < 1 || concurrency > MAX_CONCURRENT) {

@@ -1,9 +1,8 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -42,14 +41,14 @@ public final class FsMetaNotifyCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException {
+    public void run(CommandRun run) throws CommandException, IOException, InterruptedException {
         String path = Paths.oneOrCurrent(run);
         List<NotificationQueue> queues = queues(run);
         try {
             if (!path.equals("/")) Paths.entry(run, path);
             ExistingEntries.Result sent;
             try (Progress _ = run.progress("sending events", "")) {
-                sent = ExistingEntries.publish(run.session().filer().client(), path, queues);
+                sent = ExistingEntries.publish(run.admin().filer().client(), path, queues);
             }
             run.out().println("total " + sent.directories() + " directories, " + sent.files() + " files");
             if (sent.outage().isPresent()) {

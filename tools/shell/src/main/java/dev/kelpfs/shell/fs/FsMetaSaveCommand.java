@@ -1,12 +1,13 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.CurrentFiler;
+import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.MetadataFile;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.CurrentFiler;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -65,15 +66,15 @@ public final class FsMetaSaveCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        CurrentFiler current = run.session().filer();
+    public void run(CommandRun run) throws CommandException, IOException {
+        CurrentFiler current = run.admin().filer();
         FilerClient filer = current.client();
         String path = Paths.oneOrCurrent(run);
         String given = run.flags().text("o");
         Path file = LocalPath.of(
                 given.isEmpty()
                         ? current.address().http() + "-"
-                                + TIME.format(run.session().clock().instant()) + ".meta.gz"
+                                + TIME.format(run.admin().clock().instant()) + ".meta.gz"
                         : given);
         long[] count = new long[2];
         try (Progress progress = run.progress("saving", "entries")) {
@@ -91,7 +92,7 @@ public final class FsMetaSaveCommand implements ShellCommand {
     private static void save(CommandRun run, FilerClient filer, String path, Path file, long[] count, Progress progress)
             throws IOException {
         boolean obfuscate = run.flags().isOn("obfuscate");
-        EntryAnonymizer anonymizer = new EntryAnonymizer(run.session().random());
+        EntryAnonymizer anonymizer = new EntryAnonymizer(run.admin().random());
         MetadataFile.write(file, sink -> {
             EntryWalk.Visitor save = (directory, entry) -> {
                 if (directory.equals(SYSTEM_LOG) || directory.startsWith(SYSTEM_LOG + "/")) return;

@@ -1,9 +1,8 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
@@ -32,16 +31,16 @@ public final class FsMkdirCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         if (run.arguments().isEmpty()) throw new CommandException("a directory path is required");
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
             Optional<Entry> existing = path.equals("/") ? Optional.empty() : filer.find(path);
             if (existing.isEmpty()) requireNoFileAncestor(filer, path);
             if (path.equals("/") || existing.map(Entry::getIsDirectory).orElse(false)) continue;
             if (existing.isPresent()) throw new CommandException(path + " is a file");
-            long now = run.session().clock().instant().getEpochSecond();
+            long now = run.admin().clock().instant().getEpochSecond();
             FuseAttributes attributes = FuseAttributes.newBuilder()
                     .setFileMode(EntryMode.DIRECTORY | 0777)
                     .setMtime(now)

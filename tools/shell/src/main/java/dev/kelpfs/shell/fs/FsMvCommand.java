@@ -1,9 +1,9 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.io.IOException;
@@ -29,9 +29,9 @@ public final class FsMvCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         if (run.arguments().size() != 2) throw new CommandException("expected two paths: source and destination");
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         String from = Paths.resolve(run, run.arguments().getFirst());
         String to = Paths.resolve(run, run.arguments().getLast());
         if (Selection.isDirectory(filer, to)) to = EntryWalk.join(to, Selection.name(from));

@@ -1,7 +1,6 @@
 package dev.kelpfs.shell.fs;
 
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.io.IOException;
@@ -24,8 +23,8 @@ public final class FsPwdCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         run.rejectArguments();
-        run.out().println(run.session().filer().directory());
+        run.out().println(run.session().cwd().directory());
     }
 }

@@ -1,10 +1,9 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
@@ -42,9 +41,9 @@ public final class FsRmCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         if (run.arguments().isEmpty()) throw new CommandException("at least one path is required");
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         List<String> failures = new ArrayList<>();
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
@@ -67,6 +66,6 @@ public final class FsRmCommand implements ShellCommand {
                 failures.add(e.getMessage());
             }
         }
-        if (!failures.isEmpty()) throw new CommandException(String.join("; ", failures));
+        CommandException.throwIfAny(failures);
     }
 }

@@ -1,8 +1,8 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.Entry;
@@ -32,8 +32,8 @@ public final class FsTreeCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        FilerClient filer = run.session().filer().client();
+    public void run(CommandRun run) throws CommandException, IOException {
+        FilerClient filer = run.admin().filer().client();
         String path = Paths.oneOrCurrent(run);
         if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is not a directory");
         run.out().println(path);

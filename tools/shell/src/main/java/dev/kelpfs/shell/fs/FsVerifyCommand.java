@@ -1,16 +1,16 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,15 +53,15 @@ public final class FsVerifyCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         boolean json = run.wantsJson();
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         String path = Paths.oneOrCurrent(run);
         if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is not a directory");
         Duration age = run.flags().duration("modifyTimeAgo");
         long since = age.isZero()
                 ? Long.MIN_VALUE
-                : run.session().clock().instant().minus(age).getEpochSecond();
+                : run.admin().clock().instant().minus(age).getEpochSecond();
         boolean isFromLog = run.flags().isOn("metadataFromLog");
         if (isFromLog && age.isZero()) throw new CommandException("-metadataFromLog requires -modifyTimeAgo");
         FileVerification.Source files = isFromLog
@@ -80,8 +80,7 @@ public final class FsVerifyCommand implements ShellCommand {
         try (Progress progress = run.progress("checking", "chunks")) {
             // The total is unknown when only a subset of files is checked.
             if (path.equals("/") && age.isZero())
-                progress.withTotal(
-                        ClusterTopology.fetch(run.session().masters()).files(), 0);
+                progress.withTotal(CollectionTotals.files(run.admin().masters().cluster()), 0);
             new FileVerification(filer, new ChunkCheck(run.session()))
                     .check(
                             files,

@@ -1,8 +1,7 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
@@ -19,7 +18,7 @@ final class Paths {
         if (run.arguments().size() > 1)
             throw new CommandException("expected one path, got " + String.join(" ", run.arguments()));
         return run.arguments().isEmpty()
-                ? run.session().filer().directory()
+                ? run.session().cwd().directory()
                 : resolve(run, run.arguments().getFirst());
     }
 
@@ -35,12 +34,12 @@ final class Paths {
         if (path.startsWith("http://") || path.startsWith("https://")) {
             throw new CommandException("expected a path such as /pictures, got the URL " + path);
         }
-        return run.session().filer().resolve(path);
+        return run.session().cwd().resolve(path);
     }
 
     /** Returns the entry at a path. */
-    static Entry entry(CommandRun run, String path) throws CommandException, ServerCallException, IOException {
-        FilerClient filer = run.session().filer().client();
+    static Entry entry(CommandRun run, String path) throws CommandException, IOException {
+        FilerClient filer = run.admin().filer().client();
         Optional<Entry> found = filer.find(path);
         if (found.isPresent()) return found.get();
         throw missing(filer, path);

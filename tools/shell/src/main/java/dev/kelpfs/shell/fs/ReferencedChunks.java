@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;

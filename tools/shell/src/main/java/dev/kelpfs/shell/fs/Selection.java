@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.VolumeReplica;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A plan for draining volumes into other volumes. Tracks the remaining free space in each target as chunks are moved.
@@ -102,7 +104,12 @@ final class VolumeMerge {
     private static boolean isCompatible(ReplicatedVolume first, ReplicatedVolume other) {
         return first.collection().equals(other.collection())
                 && first.ttl().equals(other.ttl())
-                && first.placement().equals(other.placement());
+                && first.placement().equals(other.placement())
+                && diskTypes(first).equals(diskTypes(other));
+    }
+
+    private static Set<DiskType> diskTypes(ReplicatedVolume volume) {
+        return volume.replicas().stream().map(VolumeReplica::diskType).collect(Collectors.toSet());
     }
 
     private static boolean hasFiles(ReplicatedVolume volume) {

@@ -1,6 +1,6 @@
 package dev.kelpfs.shell.identity;
 
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.wire.iam.Credential;
 import java.util.random.RandomGenerator;
@@ -21,7 +21,7 @@ final class AccessKeyGenerator {
         if (id.isEmpty() != secret.isEmpty())
             throw new CommandException("specify both -access_key and -secret_key, or neither");
         return id.isEmpty()
-                ? random(run.session().random())
+                ? random(run.admin().random())
                 : Credential.newBuilder()
                         .setAccessKey(id)
                         .setSecretKey(secret)

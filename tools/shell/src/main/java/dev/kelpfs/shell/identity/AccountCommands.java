@@ -1,11 +1,12 @@
 package dev.kelpfs.shell.identity;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.iam.IdentityChanges;
+import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.Principal;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
@@ -69,14 +70,14 @@ public final class AccountCommands {
         throw new CommandException("-id must be 12 digits, got \"" + id + "\"");
     }
 
-    private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void create(CommandRun run) throws CommandException, IOException {
         String id = run.flags().text("id").isEmpty()
-                ? randomAccountId(run.session().random())
+                ? randomAccountId(run.admin().random())
                 : run.flags().text("id");
         if (id.equals(Principal.DEFAULT_ACCOUNT))
             throw new CommandException(id + " is reserved for the default account; choose a different ID");
         Credential key = AccessKeyGenerator.of(run);
-        IdentityChanges.apply(run, files -> create(run, files, id, key));
+        IdentityChanges.apply(run.admin(), files -> create(run, files, id, key));
         run.json(Map.of("account", id, "accessKey", key.getAccessKey()));
         run.err().println("secret key: " + key.getSecretKey());
     }
@@ -113,7 +114,7 @@ public final class AccountCommands {
         return digits.toString();
     }
 
-    private static void list(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void list(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = UserCommands.files(run);
         List<Map<String, Object>> accounts = new ArrayList<>();
         for (String name : files.names(IdentityFiles.USERS)) {
@@ -133,13 +134,13 @@ public final class AccountCommands {
                     run.out().println(account.get("id") + "\t" + account.get("name") + "\t" + account.get("email")));
     }
 
-    private static void delete(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void delete(CommandRun run) throws CommandException, IOException {
         String id = run.required("id");
         String root = root(id);
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         // Scan the buckets before taking the lock, because there may be many.
         List<String> buckets = buckets(filer, id);
-        IdentityChanges.apply(run, files -> {
+        IdentityChanges.apply(run.admin(), files -> {
             requireEmpty(files, filer, id, buckets);
             files.delete(IdentityFiles.USERS, root);
         });

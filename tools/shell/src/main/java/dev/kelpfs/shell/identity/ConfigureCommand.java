@@ -1,11 +1,12 @@
 package dev.kelpfs.shell.identity;
 
 import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.iam.IdentityChanges;
+import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.iam.Credential;
@@ -73,7 +74,7 @@ public final class ConfigureCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         run.rejectArguments();
         IdentityFiles files = UserCommands.files(run);
         FlagValues flags = run.flags();
@@ -87,7 +88,7 @@ public final class ConfigureCommand implements ShellCommand {
             return;
         }
         Optional<Identity> user = flags.isOn("apply")
-                ? IdentityChanges.compute(run, changes -> save(changes, name, flags))
+                ? IdentityChanges.compute(run.admin(), changes -> save(changes, name, flags))
                 : configured(files, name, flags);
         if (user.isPresent()) run.out().println(text(user.get()));
         if (!flags.isOn("apply")) run.err().println("dry run: no changes saved; use -apply to save them");

@@ -2,10 +2,11 @@ package dev.kelpfs.shell.identity;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.iam.IdentityChanges;
+import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
@@ -39,7 +40,7 @@ public final class GroupCommands {
                         "create a group",
                         "Creates a group. Members inherit the group's policies.",
                         List.of(NAME, Flag.text("policies", "", "policy names, e.g. a,b")),
-                        run -> IdentityChanges.apply(run, files -> create(run, files))),
+                        run -> IdentityChanges.apply(run.admin(), files -> create(run, files))),
                 new SimpleCommand(
                         "s3.group.list",
                         "list groups",
@@ -62,19 +63,19 @@ public final class GroupCommands {
                         "delete a group",
                         "Deletes a group. The group must have no members.",
                         List.of(NAME),
-                        run -> IdentityChanges.apply(run, files -> delete(run, files))),
+                        run -> IdentityChanges.apply(run.admin(), files -> delete(run, files))),
                 new SimpleCommand(
                         "s3.group.add-user",
                         "add a user to a group",
                         "Example: s3.group.add-user -group=readers -user=anna",
                         List.of(GROUP, USER),
-                        run -> IdentityChanges.apply(run, files -> addUser(run, files))),
+                        run -> IdentityChanges.apply(run.admin(), files -> addUser(run, files))),
                 new SimpleCommand(
                         "s3.group.remove-user",
                         "remove a user from a group",
                         "Example: s3.group.remove-user -group=readers -user=anna",
                         List.of(GROUP, USER),
-                        run -> IdentityChanges.apply(run, files -> removeUser(run, files))),
+                        run -> IdentityChanges.apply(run.admin(), files -> removeUser(run, files))),
                 new SimpleCommand(
                         "s3.serviceaccount.create",
                         "create a service account for a user",
@@ -111,7 +112,8 @@ public final class GroupCommands {
                         "Deletes a service account and revokes its access key.",
                         List.of(ID),
                         run -> IdentityChanges.apply(
-                                run, files -> files.delete(IdentityFiles.SERVICE_ACCOUNTS, run.required("id")))),
+                                run.admin(),
+                                files -> files.delete(IdentityFiles.SERVICE_ACCOUNTS, run.required("id")))),
                 new SimpleCommand(
                         "s3.iam.export",
                         "export all users, groups and policies to a file",
@@ -200,10 +202,10 @@ public final class GroupCommands {
                 group.toBuilder().clearMembers().addAllMembers(remaining).build());
     }
 
-    private static void createAccount(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Credential key = AccessKeyGenerator.random(run.session().random());
+    private static void createAccount(CommandRun run) throws CommandException, IOException {
+        Credential key = AccessKeyGenerator.random(run.admin().random());
         String id = "sa-" + key.getAccessKey();
-        IdentityChanges.apply(run, files -> createAccount(run, files, id, key));
+        IdentityChanges.apply(run.admin(), files -> createAccount(run, files, id, key));
         run.json(Map.of("id", id, "accessKey", key.getAccessKey()));
         run.err().println("secret key: " + key.getSecretKey());
     }
@@ -223,7 +225,7 @@ public final class GroupCommands {
                         "parent user " + user.getName() + " does not have the " + action + " action on all buckets");
             }
         }
-        long now = run.session().clock().instant().getEpochSecond();
+        long now = run.admin().clock().instant().getEpochSecond();
         long seconds = run.flags().duration("expiry").toSeconds();
         files.write(
                 IdentityFiles.SERVICE_ACCOUNTS,
@@ -239,7 +241,7 @@ public final class GroupCommands {
                         .build());
     }
 
-    private static void showAccount(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void showAccount(CommandRun run) throws CommandException, IOException {
         ServiceAccount.Builder account = ServiceAccount.newBuilder();
         String id = run.required("id");
         if (!UserCommands.files(run).read(IdentityFiles.SERVICE_ACCOUNTS, id, account)) {
@@ -249,7 +251,7 @@ public final class GroupCommands {
         run.out().println(JsonFormat.printer().preservingProtoFieldNames().print(account));
     }
 
-    private static void exportAll(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void exportAll(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = UserCommands.files(run);
         S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder();
         for (String name : files.names(IdentityFiles.USERS))
@@ -268,7 +270,7 @@ public final class GroupCommands {
                 LocalPath.of(run.required("file")), JsonFormat.printer().print(all));
     }
 
-    private static void importAll(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void importAll(CommandRun run) throws CommandException, IOException {
         S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder();
         try {
             JsonFormat.parser().merge(PrivateFile.read(LocalPath.of(run.required("file"))), all);
@@ -288,13 +290,15 @@ public final class GroupCommands {
         // own
         // transaction, because some metadata stores limit the size of one.
         for (Policy each : all.getPoliciesList())
-            IdentityChanges.apply(run, files -> files.write(IdentityFiles.POLICIES, each.getName(), each.getContent()));
+            IdentityChanges.apply(
+                    run.admin(), files -> files.write(IdentityFiles.POLICIES, each.getName(), each.getContent()));
         for (Identity each : all.getIdentitiesList())
-            IdentityChanges.apply(run, files -> files.write(IdentityFiles.USERS, each.getName(), each));
+            IdentityChanges.apply(run.admin(), files -> files.write(IdentityFiles.USERS, each.getName(), each));
         for (Group each : all.getGroupsList())
-            IdentityChanges.apply(run, files -> files.write(IdentityFiles.GROUPS, each.getName(), each));
+            IdentityChanges.apply(run.admin(), files -> files.write(IdentityFiles.GROUPS, each.getName(), each));
         for (ServiceAccount each : all.getServiceAccountsList())
-            IdentityChanges.apply(run, files -> files.write(IdentityFiles.SERVICE_ACCOUNTS, each.getId(), each));
+            IdentityChanges.apply(
+                    run.admin(), files -> files.write(IdentityFiles.SERVICE_ACCOUNTS, each.getId(), each));
         removeOthers(
                 run,
                 IdentityFiles.USERS,
@@ -314,9 +318,9 @@ public final class GroupCommands {
     }
 
     private static void removeOthers(CommandRun run, String kind, List<String> kept)
-            throws CommandException, ServerCallException, IOException {
+            throws CommandException, IOException {
         for (String name : UserCommands.files(run).names(kind)) {
-            if (!kept.contains(name)) IdentityChanges.apply(run, files -> files.delete(kind, name));
+            if (!kept.contains(name)) IdentityChanges.apply(run.admin(), files -> files.delete(kind, name));
         }
     }
 }

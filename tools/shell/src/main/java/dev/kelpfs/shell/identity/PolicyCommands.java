@@ -1,11 +1,12 @@
 package dev.kelpfs.shell.identity;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.iam.IdentityChanges;
+import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.identity.policy.Policy;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
@@ -113,7 +114,7 @@ public final class PolicyCommands {
                                 .forEach(run.out()::println)));
     }
 
-    private static void policy(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void policy(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = UserCommands.files(run);
         if (run.flags().isOn("list")) {
             files.names(IdentityFiles.POLICIES).forEach(run.out()::println);
@@ -122,13 +123,13 @@ public final class PolicyCommands {
         String name = run.required("name");
         if (run.flags().isOn("put")) {
             String document = PrivateFile.read(LocalPath.of(run.required("file")));
-            IdentityChanges.apply(run, changes -> put(changes, name, document));
+            IdentityChanges.apply(run.admin(), changes -> put(changes, name, document));
         } else if (run.flags().isOn("get")) {
             run.out()
                     .println(files.text(IdentityFiles.POLICIES, name)
                             .orElseThrow(() -> new CommandException("policy " + name + " not found")));
         } else if (run.flags().isOn("delete")) {
-            IdentityChanges.apply(run, changes -> delete(changes, name));
+            IdentityChanges.apply(run.admin(), changes -> delete(changes, name));
         } else {
             throw new CommandException("one of -put, -get, -list or -delete is required");
         }
@@ -165,7 +166,7 @@ public final class PolicyCommands {
         return holders;
     }
 
-    private static void attach(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void attach(CommandRun run) throws CommandException, IOException {
         String policy = run.required("policy");
         UserCommands.change(run, "user", (files, user) -> {
             if (files.text(IdentityFiles.POLICIES, policy).isEmpty())
@@ -183,7 +184,7 @@ public final class PolicyCommands {
         user.clearPolicyNames().addAllPolicyNames(remaining);
     }
 
-    private static void provision(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void provision(CommandRun run) throws CommandException, IOException {
         String name = run.required("name");
         String bucket = run.required("bucket");
         String actions = ROLES.get(run.flags().text("role"));
@@ -192,7 +193,7 @@ public final class PolicyCommands {
                     + run.flags().text("role"));
         var key = AccessKeyGenerator.of(run);
         String policy = name + "-" + bucket;
-        IdentityChanges.apply(run, files -> {
+        IdentityChanges.apply(run.admin(), files -> {
             if (files.text(IdentityFiles.USERS, name).isPresent())
                 throw new CommandException("user " + name + " already exists");
             UserCommands.requireUnusedKey(files, key.getAccessKey(), "");
@@ -225,23 +226,23 @@ public final class PolicyCommands {
         return action.endsWith(":" + bucket);
     }
 
-    private static void setAnonymous(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void setAnonymous(CommandRun run) throws CommandException, IOException {
         String bucket = bucket(run);
-        IdentityChanges.apply(run, files -> {
+        IdentityChanges.apply(run.admin(), files -> {
             Identity.Builder user = anonymous(files).toBuilder();
             setAccess(user, bucket, run.required("access"), List.of("Read", "Write", "List", "Tagging"));
             files.write(IdentityFiles.USERS, ANONYMOUS, user.build());
         });
     }
 
-    private static String bucket(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static String bucket(CommandRun run) throws CommandException, IOException {
         String bucket = run.required("bucket");
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         if (filer.find(filer.configuration().getDirBuckets() + "/" + bucket).isPresent()) return bucket;
         throw new CommandException("bucket " + bucket + " not found; run s3.bucket.list to see the available buckets");
     }
 
-    private static void access(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void access(CommandRun run) throws CommandException, IOException {
         String bucket = run.required("name");
         String access = run.flags().text("access");
         Identity user = access.isEmpty()

@@ -1,6 +1,6 @@
 package dev.kelpfs.shell.identity;
 
-import dev.kelpfs.shell.fs.OutputFile;
+import dev.kelpfs.admin.files.OutputFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

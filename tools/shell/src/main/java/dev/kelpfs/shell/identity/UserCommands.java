@@ -1,8 +1,10 @@
 package dev.kelpfs.shell.identity;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.iam.IdentityChanges;
+import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
@@ -101,7 +103,7 @@ public final class UserCommands {
     }
 
     static IdentityFiles files(CommandRun run) throws ServerCallException {
-        return new IdentityFiles(run.session().filer().client());
+        return new IdentityFiles(run.admin().filer().client());
     }
 
     static Identity required(IdentityFiles files, String name) throws CommandException, IOException {
@@ -110,31 +112,15 @@ public final class UserCommands {
         throw new CommandException("user " + name + " not found; run s3.user.list to see the available users");
     }
 
-    /**
-     * Returns the ID of the account that owns a user's resources. For a user defined only in the gateways' static
-     * configuration, this is the user name.
-     */
-    public static String account(CommandRun run, String name)
-            throws CommandException, ServerCallException, IOException {
-        Identity.Builder user = Identity.newBuilder();
-        if (!files(run).read(IdentityFiles.USERS, name, user)) {
-            run.err()
-                    .println("user " + name
-                            + " not found in the filer; assuming it is defined in the gateways' static configuration");
-        }
-        return user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
-    }
-
     /** An update to a user. */
     @FunctionalInterface
     interface Change {
         void apply(IdentityFiles files, Identity.Builder user) throws CommandException, IOException;
     }
 
-    static Identity change(CommandRun run, String flag, Change change)
-            throws CommandException, ServerCallException, IOException {
+    static Identity change(CommandRun run, String flag, Change change) throws CommandException, IOException {
         String name = run.required(flag);
-        return IdentityChanges.compute(run, files -> {
+        return IdentityChanges.compute(run.admin(), files -> {
             Identity.Builder user = required(files, name).toBuilder();
             change.apply(files, user);
             files.write(IdentityFiles.USERS, user.getName(), user.build());
@@ -176,10 +162,10 @@ public final class UserCommands {
         run.err().println("secret key: " + key.getSecretKey());
     }
 
-    private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void create(CommandRun run) throws CommandException, IOException {
         String name = run.required("name");
         Credential key = AccessKeyGenerator.of(run);
-        IdentityChanges.apply(run, files -> {
+        IdentityChanges.apply(run.admin(), files -> {
             if (files.text(IdentityFiles.USERS, name).isPresent())
                 throw new CommandException("user " + name + " already exists");
             requireUnusedKey(files, key.getAccessKey(), "");
@@ -191,7 +177,7 @@ public final class UserCommands {
         print(run, name, key);
     }
 
-    private static void list(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void list(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = files(run);
         List<Map<String, Object>> users = new ArrayList<>();
         for (String name : files.names(IdentityFiles.USERS)) users.add(describe(required(files, name)));
@@ -203,8 +189,8 @@ public final class UserCommands {
                             + (Boolean.TRUE.equals(user.get("disabled")) ? "\tdisabled" : "")));
     }
 
-    private static void delete(CommandRun run) throws CommandException, ServerCallException, IOException {
-        IdentityChanges.apply(run, files -> delete(files, run.required("name")));
+    private static void delete(CommandRun run) throws CommandException, IOException {
+        IdentityChanges.apply(run.admin(), files -> delete(files, run.required("name")));
     }
 
     /**
@@ -235,7 +221,7 @@ public final class UserCommands {
         }
     }
 
-    private static void createKey(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void createKey(CommandRun run) throws CommandException, IOException {
         Credential key = AccessKeyGenerator.of(run);
         change(run, "user", (files, user) -> {
             requireUnusedKey(files, key.getAccessKey(), "");
@@ -244,7 +230,7 @@ public final class UserCommands {
         print(run, run.required("user"), key);
     }
 
-    private static void deleteKey(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void deleteKey(CommandRun run) throws CommandException, IOException {
         String id = run.required("access_key");
         change(run, "user", (_, user) -> remove(user, id));
     }
@@ -258,8 +244,8 @@ public final class UserCommands {
         user.clearCredentials().addAllCredentials(remaining);
     }
 
-    private static void rotate(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Credential key = AccessKeyGenerator.random(run.session().random());
+    private static void rotate(CommandRun run) throws CommandException, IOException {
+        Credential key = AccessKeyGenerator.random(run.admin().random());
         String old = run.required("access_key");
         change(run, "user", (_, user) -> {
             remove(user, old);

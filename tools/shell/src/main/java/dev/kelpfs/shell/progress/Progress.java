@@ -1,17 +1,16 @@
 package dev.kelpfs.shell.progress;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.admin.ProgressMeter;
+import dev.kelpfs.admin.ProgressState;
 import dev.kelpfs.core.PeriodicTask;
-import java.io.FilterInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 
 /**
  * Tracks the progress of a task for {@link ProgressScreen}. On a terminal, the progress line appears after half a
  * second and keeps refreshing even without updates. Any thread may report progress; {@link #close} ends the display.
  */
-public final class Progress implements AutoCloseable {
+public final class Progress implements ProgressMeter {
     private static final Duration INITIAL_DELAY = Duration.ofMillis(500);
 
     private final ProgressScreen screen;
@@ -54,6 +53,7 @@ public final class Progress implements AutoCloseable {
     }
 
     /** Sets the total item and byte counts; 0 means unknown. May be called after the task has started. */
+    @Override
     public synchronized Progress withTotal(long items, long byteCount) {
         total = items;
         totalBytes = byteCount;
@@ -72,30 +72,11 @@ public final class Progress implements AutoCloseable {
         show();
     }
 
-    /** Adds to the processed item and byte counts. */
+    @Override
     public synchronized void add(long moreItems, long moreBytes) {
         done += moreItems;
         bytes += moreBytes;
         show();
-    }
-
-    /** Wraps a stream so that bytes read from it are reported as progress. */
-    public InputStream reading(InputStream stream) {
-        return new FilterInputStream(stream) {
-            @Override
-            public int read() throws IOException {
-                int b = in.read();
-                if (b >= 0) add(0, 1);
-                return b;
-            }
-
-            @Override
-            public int read(byte[] bytes, int from, int length) throws IOException {
-                int count = in.read(bytes, from, length);
-                if (count > 0) add(0, count);
-                return count;
-            }
-        };
     }
 
     private synchronized void show() {

@@ -1,6 +1,7 @@
 package dev.kelpfs.shell.progress;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.admin.ProgressState;
 import dev.kelpfs.core.Ticker;
 import java.io.FilterOutputStream;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.kelpfs.shell.raft;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.master.RaftAddServerRequest;
@@ -57,7 +57,7 @@ public final class RaftAddCommand implements ShellCommand {
                 .setAddress(run.flags().text("address"))
                 .setVoter(true)
                 .build();
-        MasterRpc masters = run.session().masters();
+        MasterRpc masters = run.admin().masters();
         masters.callLeader("adding master " + requestedMaster, TIMEOUT, stub -> stub.raftAddServer(request));
         RaftMembers.fetch(masters).print(run.out());
     }

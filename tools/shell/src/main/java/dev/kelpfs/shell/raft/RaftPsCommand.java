@@ -1,8 +1,8 @@
 package dev.kelpfs.shell.raft;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class RaftPsCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         boolean json = run.wantsJson();
-        RaftMembers found = RaftMembers.fetch(run.session().masters());
+        RaftMembers found = RaftMembers.fetch(run.admin().masters());
         if (json) run.json(found.members());
         else found.print(run.out());
     }

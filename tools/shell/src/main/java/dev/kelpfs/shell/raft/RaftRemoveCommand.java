@@ -1,11 +1,11 @@
 package dev.kelpfs.shell.raft;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.master.RaftLeadershipTransferRequest;
@@ -51,7 +51,7 @@ public final class RaftRemoveCommand implements ShellCommand {
                 .setId(requestedMaster.toString())
                 .setForce(true)
                 .build();
-        MasterRpc masters = run.session().masters();
+        MasterRpc masters = run.admin().masters();
         if (RaftMembers.fetch(masters).isLeader(requestedMaster)) transferLeadership(masters);
         masters.callLeader("removing master " + requestedMaster, TIMEOUT, stub -> stub.raftRemoveServer(request));
         RaftMembers.fetch(masters).print(run.out());

@@ -1,15 +1,12 @@
 package dev.kelpfs.shell.raft;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.master.RaftLeadershipTransferRequest;
-import dev.kelpfs.wire.master.RaftLeadershipTransferResponse;
-import java.time.Duration;
 import java.util.List;
 
 /** The {@code cluster.raft.transferLeader} command. */
@@ -17,8 +14,6 @@ public final class RaftTransferLeaderCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.text("id", "", "id of the new leader, as shown by cluster.raft.ps; defaults to any other master"),
             Flag.text("address", "", "gRPC address of the new leader; alternative to -id")));
-
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     @Override
     public String name() {
@@ -45,14 +40,11 @@ public final class RaftTransferLeaderCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
-        MasterRpc masters = run.session().masters();
-        RaftLeadershipTransferRequest request = RaftLeadershipTransferRequest.newBuilder()
-                .setTargetId(run.flags().text("id"))
-                .setTargetAddress(run.flags().text("address"))
-                .build();
+        MasterRpc masters = run.admin().masters();
+
         RaftMembers.fetch(masters).print(run.out());
-        RaftLeadershipTransferResponse done =
-                masters.callLeader("leadership transfer", TIMEOUT, stub -> stub.raftLeadershipTransfer(request));
-        run.out().println("leadership transferred from " + done.getPreviousLeader() + " to " + done.getNewLeader());
+        run.out()
+                .println(masters.transferLeadership(
+                        run.flags().text("id"), run.flags().text("address")));
     }
 }

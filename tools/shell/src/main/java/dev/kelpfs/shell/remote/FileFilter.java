@@ -1,10 +1,10 @@
 package dev.kelpfs.shell.remote;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.wire.filer.Entry;
 import java.nio.file.FileSystems;
@@ -39,7 +39,7 @@ final class FileFilter {
     static FileFilter of(CommandRun run) throws CommandException {
         return new FileFilter(
                 run.flags(),
-                run.session().clock().instant().getEpochSecond(),
+                run.admin().clock().instant().getEpochSecond(),
                 pattern(run, "include", true),
                 pattern(run, "exclude", false));
     }

@@ -1,10 +1,10 @@
 package dev.kelpfs.shell.remote;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.remote.RemoteStorage;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.shell.remote.MetadataRule.Action;
@@ -49,7 +49,7 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         }
         try {
             RemoteDefinitions definitions = new RemoteDefinitions(
-                    run.session().filer().client(), run.session().clock());
+                    run.admin().filer().client(), run.admin().clock());
             run(run, List.copyOf(definitions.mounts().all().keySet()), work);
         } catch (IOException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
@@ -58,10 +58,10 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
 
     private static void run(CommandRun run, List<String> paths, Work work)
             throws CommandException, ServerCallException {
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         try {
             RemoteDefinitions definitions =
-                    new RemoteDefinitions(filer, run.session().clock());
+                    new RemoteDefinitions(filer, run.admin().clock());
             for (String path : paths) {
                 Location found = definitions
                         .mounts()

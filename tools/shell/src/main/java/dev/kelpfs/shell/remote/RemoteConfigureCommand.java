@@ -2,14 +2,14 @@ package dev.kelpfs.shell.remote;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteStorages;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.identity.PrivateFile;
@@ -98,7 +98,7 @@ public final class RemoteConfigureCommand implements ShellCommand {
         FlagValues flags = run.flags();
         try {
             RemoteDefinitions definitions = new RemoteDefinitions(
-                    run.session().filer().client(), run.session().clock());
+                    run.admin().filer().client(), run.admin().clock());
             String name = flags.text("name");
             if (name.isEmpty()) {
                 for (RemoteConf storage : definitions.storages()) run.json(redacted(storage));

@@ -1,9 +1,8 @@
 package dev.kelpfs.shell.remote;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -50,16 +49,16 @@ public final class RemoteCopyLocalCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException {
+    public void run(CommandRun run) throws CommandException, IOException, InterruptedException {
         run.rejectArguments();
         FileFilter filter = FileFilter.of(run);
         String directory = MountedDirectory.path(run);
         try (BucketUpdate update = BucketUpdate.of(
-                run.session().filer().client(),
+                run.admin().filer().client(),
                 directory,
                 run.flags().isOn("forceUpdate"),
                 filter::matches,
-                run.session().ticker())) {
+                run.admin().ticker())) {
             List<String> failed = new ArrayList<>();
             int uploaded = applyToAll(run, "COPY", update.uploads(), update::upload, failed);
             if (!failed.isEmpty()) {

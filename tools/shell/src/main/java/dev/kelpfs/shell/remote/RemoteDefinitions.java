@@ -2,13 +2,13 @@ package dev.kelpfs.shell.remote;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.remote.RemoteStorages;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.remote.RemoteConf;

@@ -1,11 +1,10 @@
 package dev.kelpfs.shell.remote;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.remote.RemoteStorage;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.remote.RemoteStorageLocation;
@@ -53,11 +52,10 @@ public final class RemoteMountBucketsCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException {
+    public void run(CommandRun run) throws CommandException, IOException {
         run.rejectArguments();
-        FilerClient filer = run.session().filer().client();
-        RemoteDefinitions definitions =
-                new RemoteDefinitions(filer, run.session().clock());
+        FilerClient filer = run.admin().filer().client();
+        RemoteDefinitions definitions = new RemoteDefinitions(filer, run.admin().clock());
         String storage = run.required("remote");
         Map<String, String> bucketsByPath = new TreeMap<>();
         try (RemoteStorage remote = definitions.open(storage)) {

@@ -1,11 +1,11 @@
 package dev.kelpfs.shell.remote;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.remote.RemoteStorage;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
@@ -65,9 +65,8 @@ public final class RemoteMountCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
-        FilerClient filer = run.session().filer().client();
-        RemoteDefinitions definitions =
-                new RemoteDefinitions(filer, run.session().clock());
+        FilerClient filer = run.admin().filer().client();
+        RemoteDefinitions definitions = new RemoteDefinitions(filer, run.admin().clock());
         try {
             if (run.flags().text("dir").isEmpty()) list(run, definitions);
             else
@@ -165,7 +164,7 @@ public final class RemoteMountCommand implements ShellCommand {
             throws IOException {
         if (filer.find(path).isPresent()) return;
         int slash = path.lastIndexOf('/');
-        Instant now = run.session().clock().instant();
+        Instant now = run.admin().clock().instant();
         // Record the exact creation time: deletions from before this time are not propagated to the remote storage.
         FuseAttributes.Builder attributes = FuseAttributes.newBuilder()
                 .setFileMode(DIRECTORY_MODE)

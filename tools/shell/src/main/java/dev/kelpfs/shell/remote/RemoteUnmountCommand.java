@@ -1,13 +1,13 @@
 package dev.kelpfs.shell.remote;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.remote.RemoteMounts;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;

@@ -1,6 +1,6 @@
 package dev.kelpfs.shell.s3;
 
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.admin.CommandException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URLDecoder;

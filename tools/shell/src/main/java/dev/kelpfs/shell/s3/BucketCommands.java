@@ -1,29 +1,26 @@
 package dev.kelpfs.shell.s3;
 
-import static java.util.Objects.requireNonNull;
-
 import com.google.protobuf.ByteString;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.files.Buckets;
+import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.iam.IdentityFiles;
+import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.collection.CollectionListCommand;
-import dev.kelpfs.shell.collection.CollectionTotals;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
-import dev.kelpfs.shell.fs.EntryWalk;
-import dev.kelpfs.shell.identity.UserCommands;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /** Commands that create, list, configure and delete buckets. */
 public final class BucketCommands {
@@ -86,61 +83,47 @@ public final class BucketCommands {
                 VersionsAudit.command());
     }
 
-    /** Returns the usage totals of each bucket's collection, keyed by bucket name. */
-    static Map<String, CollectionTotals.Total> sizes(CommandRun run) throws ServerCallException {
-        Map<String, CollectionTotals.Total> sizes = new HashMap<>();
-        String group = run.session().filerGroup().isEmpty() ? "" : run.session().filerGroup() + "_";
-        for (CollectionTotals.Total total : CollectionTotals.of(
-                ClusterTopology.fetch(run.session().masters()),
-                CollectionListCommand.names(run.session().masters()))) {
-            if (total.collection().startsWith(group))
-                sizes.put(total.collection().substring(group.length()), total);
-        }
-        return sizes;
+    /** Returns a function from a bucket's name to its usage. */
+    static Function<String, CollectionTotals> sizes(CommandRun run) throws ServerCallException {
+        Map<String, CollectionTotals> byName =
+                CollectionTotals.byName(run.admin().masters().cluster());
+        String group = run.admin().filerGroup().isEmpty() ? "" : run.admin().filerGroup() + "_";
+        return bucket -> CollectionTotals.of(byName, group + bucket);
     }
 
-    private static void list(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Map<String, CollectionTotals.Total> sizes = sizes(run);
-        List<Map<String, Object>> buckets = new ArrayList<>();
-        for (Entry bucket : Buckets.of(run).all()) {
-            CollectionTotals.Total total = sizes.get(bucket.getName());
-            long size = total == null ? 0 : total.size() - total.deletedBytes();
-            buckets.add(Map.of(
-                    "name",
+    private record BucketRow(String name, long size, long files, long quota, String owner) {
+        @Override
+        public String toString() {
+            return "  " + name + "\tsize:" + size + "\tfiles:" + files
+                    + (quota <= 0 ? "" : "\tquota:" + quota + "\tusage:" + 100 * size / quota + "%")
+                    + (owner.isEmpty() ? "" : "\towner:\"" + owner + "\"");
+        }
+    }
+
+    private static void list(CommandRun run) throws CommandException, IOException {
+        Function<String, CollectionTotals> sizes = sizes(run);
+        List<BucketRow> buckets = new ArrayList<>();
+        for (Entry bucket : Buckets.of(run.admin()).all()) {
+            CollectionTotals total = sizes.apply(bucket.getName());
+            buckets.add(new BucketRow(
                     bucket.getName(),
-                    "size",
-                    size,
-                    "files",
-                    total == null ? 0 : total.fileCount() - total.deletion(),
-                    "quota",
+                    total.liveBytes(),
+                    total.liveFiles(),
                     bucket.getQuota(),
-                    "owner",
                     Buckets.text(bucket, Buckets.CREATOR)));
         }
-        if (run.wantsJson()) {
-            run.json(buckets);
-            return;
-        }
-        for (Map<String, Object> bucket : buckets) {
-            long quota = (long) requireNonNull(bucket.get("quota"));
-            String usage = quota <= 0
-                    ? ""
-                    : "\tquota:" + quota + "\tusage:" + 100 * (long) requireNonNull(bucket.get("size")) / quota + "%";
-            String owner = "".equals(bucket.get("owner")) ? "" : "\towner:\"" + bucket.get("owner") + "\"";
-            run.out()
-                    .println("  " + bucket.get("name") + "\tsize:" + bucket.get("size") + "\tfiles:"
-                            + bucket.get("files") + usage + owner);
-        }
+        if (run.wantsJson()) run.json(buckets);
+        else buckets.forEach(run.out()::println);
     }
 
-    private static void create(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Buckets buckets = Buckets.of(run);
+    private static void create(CommandRun run) throws CommandException, IOException {
+        Buckets buckets = Buckets.of(run.admin());
         String name = run.required("name");
         if (!name.matches("[a-z0-9][a-z0-9.-]{1,61}[a-z0-9]") || name.contains("..") || name.matches("[0-9.]+")) {
             throw new CommandException(
                     "bucket names must be 3 to 63 lowercase letters, digits, dots and hyphens, got \"" + name + "\"");
         }
-        long now = run.session().clock().instant().getEpochSecond();
+        long now = run.admin().clock().instant().getEpochSecond();
         Entry.Builder bucket = Entry.newBuilder()
                 .setName(name)
                 .setIsDirectory(true)
@@ -160,11 +143,8 @@ public final class BucketCommands {
         run.out().println("created bucket " + name);
     }
 
-    private static Buckets.Change ownerChange(CommandRun run, String owner)
-            throws CommandException, ServerCallException, IOException {
-        String account = UserCommands.account(run, owner);
-        return bucket -> bucket.putExtended(Buckets.CREATOR, ByteString.copyFromUtf8(owner))
-                .putExtended(Buckets.OWNER, ByteString.copyFromUtf8(account));
+    private static Buckets.Change ownerChange(CommandRun run, String owner) throws CommandException, IOException {
+        return Buckets.ownedBy(owner, new IdentityFiles(run.admin().filer().client()).account(owner, run));
     }
 
     private static void enableLock(Entry.Builder bucket) {
@@ -172,9 +152,9 @@ public final class BucketCommands {
                 .putExtended(Buckets.VERSIONING, ByteString.copyFromUtf8(ENABLED));
     }
 
-    private static void delete(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Buckets buckets = Buckets.of(run);
-        Entry bucket = buckets.required(run);
+    private static void delete(CommandRun run) throws CommandException, IOException {
+        Buckets buckets = Buckets.of(run.admin());
+        Entry bucket = buckets.required(run.required("name"));
         if (bucket.containsExtended(Buckets.LOCK)) requireUnlocked(run, buckets, bucket.getName());
         buckets.filer()
                 .delete(DeleteEntryRequest.newBuilder()
@@ -188,7 +168,7 @@ public final class BucketCommands {
 
     private static void requireUnlocked(CommandRun run, Buckets buckets, String bucket)
             throws CommandException, IOException {
-        long now = run.session().clock().instant().getEpochSecond();
+        long now = run.admin().clock().instant().getEpochSecond();
         List<String> locked = new ArrayList<>(1);
         new EntryWalk(buckets.filer()).below(buckets.path(bucket), (directory, entry) -> {
             String until = Buckets.text(entry, "Seaweed-X-Amz-Retention-Until-Date");
@@ -204,25 +184,26 @@ public final class BucketCommands {
                     "cannot delete the bucket: " + locked.getFirst() + " is protected by Object Lock");
     }
 
-    private static void owner(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Buckets buckets = Buckets.of(run);
-        Entry bucket = buckets.required(run);
+    private static void owner(CommandRun run) throws CommandException, IOException {
+        Buckets buckets = Buckets.of(run.admin());
+        Entry bucket = buckets.required(run.required("name"));
         String owner = run.flags().text("owner");
         if (run.flags().isOn("delete"))
             bucket = buckets.change(
-                    run, changed -> changed.removeExtended(Buckets.CREATOR).removeExtended(Buckets.OWNER));
-        else if (!owner.isEmpty()) bucket = buckets.change(run, ownerChange(run, owner));
+                    run.required("name"),
+                    changed -> changed.removeExtended(Buckets.CREATOR).removeExtended(Buckets.OWNER));
+        else if (!owner.isEmpty()) bucket = buckets.change(run.required("name"), ownerChange(run, owner));
         run.out().println("owner: " + Buckets.text(bucket, Buckets.CREATOR));
     }
 
-    private static void versioning(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Buckets buckets = Buckets.of(run);
-        Entry bucket = buckets.required(run);
+    private static void versioning(CommandRun run) throws CommandException, IOException {
+        Buckets buckets = Buckets.of(run.admin());
+        Entry bucket = buckets.required(run.required("name"));
         boolean enables = run.flags().isOn("enable");
         boolean suspends = run.flags().isOn("suspend");
         if (enables && suspends) throw new CommandException("-enable and -suspend are mutually exclusive");
         if (enables || suspends) {
-            bucket = buckets.change(run, changed -> {
+            bucket = buckets.change(run.required("name"), changed -> {
                 if (suspends && changed.containsExtended(Buckets.LOCK)) {
                     throw new CommandException("cannot suspend versioning on a bucket with Object Lock enabled");
                 }
@@ -233,10 +214,10 @@ public final class BucketCommands {
         run.out().println("versioning: " + (now.isEmpty() ? "never enabled" : now));
     }
 
-    private static void lock(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Buckets buckets = Buckets.of(run);
-        Entry bucket = buckets.required(run);
-        if (run.flags().isOn("enable")) bucket = buckets.change(run, BucketCommands::enableLock);
+    private static void lock(CommandRun run) throws CommandException, IOException {
+        Buckets buckets = Buckets.of(run.admin());
+        Entry bucket = buckets.required(run.required("name"));
+        if (run.flags().isOn("enable")) bucket = buckets.change(run.required("name"), BucketCommands::enableLock);
         run.out().println("object lock: " + (bucket.containsExtended(Buckets.LOCK) ? ENABLED : "Disabled"));
     }
 }

@@ -1,11 +1,11 @@
 package dev.kelpfs.shell.s3;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
@@ -130,8 +130,8 @@ public final class EventCommands {
                 EventCommands::run));
     }
 
-    private static void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        FilerClient filer = run.session().filer().client();
+    private static void run(CommandRun run) throws CommandException, IOException {
+        FilerClient filer = run.admin().filer().client();
         String name = run.flags().text("name");
         if (name.isEmpty()) {
             list(run, filer);
@@ -164,7 +164,7 @@ public final class EventCommands {
             if (!parts.containsKey(setting)) run.required(setting);
         }
         ByteString content = ByteString.copyFromUtf8(json.toString());
-        long now = run.session().clock().instant().getEpochSecond();
+        long now = run.admin().clock().instant().getEpochSecond();
         // Delivery starts from the target's creation time, so preserve it across updates.
         long created = filer.find(path(name))
                 .map(old -> old.getAttributes().getCrtime())
@@ -191,11 +191,10 @@ public final class EventCommands {
         return "arn:minio:sqs::" + name + ":" + kind;
     }
 
-    private static void delete(CommandRun run, FilerClient filer, String name)
-            throws CommandException, ServerCallException, IOException {
+    private static void delete(CommandRun run, FilerClient filer, String name) throws CommandException, IOException {
         if (filer.find(path(name)).isEmpty())
             throw new CommandException("target " + name + " not found; run s3.events to list the targets");
-        List<String> dependentBuckets = Buckets.of(run).all().stream()
+        List<String> dependentBuckets = Buckets.of(run.admin()).all().stream()
                 .filter(bucket -> Buckets.text(bucket, RULES).matches("(?s).*>arn:[^<]*:" + name + "(:[^<:]*)?<.*"))
                 .map(Entry::getName)
                 .toList();

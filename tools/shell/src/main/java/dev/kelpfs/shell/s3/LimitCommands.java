@@ -1,20 +1,19 @@
 package dev.kelpfs.shell.s3;
 
 import com.google.protobuf.util.JsonFormat;
-import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.Buckets;
+import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.PathRules;
+import dev.kelpfs.admin.files.SharedSettings;
+import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.collection.CollectionTotals;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
-import dev.kelpfs.shell.fs.PathRulesText;
-import dev.kelpfs.shell.setting.SharedSettings;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FilerConf;
-import dev.kelpfs.wire.filer.FilerConf.PathConf;
 import dev.kelpfs.wire.s3.S3CircuitBreakerConfig;
 import dev.kelpfs.wire.s3.S3CircuitBreakerOptions;
 import java.io.IOException;
@@ -23,7 +22,8 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /** Commands for quotas, incomplete multipart uploads and request limits. */
@@ -82,122 +82,76 @@ public final class LimitCommands {
                         LimitCommands::circuitBreaker));
     }
 
-    private static void quota(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Buckets buckets = Buckets.of(run);
-        Entry bucket = buckets.required(run);
+    private static void quota(CommandRun run) throws CommandException, IOException {
+        Buckets buckets = Buckets.of(run.admin());
+        Entry bucket = buckets.required(run.required("name"));
         String operation = run.flags().isExplicitlySet("sizeMB") && !run.flags().isExplicitlySet("op")
                 ? "set"
                 : run.flags().text("op");
-        long old = bucket.getQuota();
         long quota = operation.equals("get")
-                ? old
-                : buckets.change(run, changed -> changed.setQuota(quota(run, operation, changed.getQuota())))
-                        .getQuota();
-        if (quota <= 0 && quota != old) clearReadOnly(buckets, bucket.getName());
+                ? bucket.getQuota()
+                : buckets.changeQuota(
+                        bucket.getName(), quotaChange(operation, run.flags().integer("sizeMB")));
         run.out().println("bucket quota: " + (Math.abs(quota) >> 20) + "MiB" + (quota < 0 ? " (disabled)" : ""));
     }
 
-    /** Returns the quota after an operation, in bytes; negative if it is disabled. */
-    private static long quota(CommandRun run, String operation, long old) throws CommandException {
-        long quota = switch (operation) {
-            case "set" -> run.flags().integer("sizeMB") << 20;
-            case "remove" -> 0;
-            case "enable" -> Math.abs(old);
-            case "disable" -> -Math.abs(old);
+    private static LongUnaryOperator quotaChange(String operation, long sizeMb) throws CommandException {
+        if (operation.equals("set") && (sizeMb <= 0 || sizeMb > Long.MAX_VALUE >> 20))
+            throw new CommandException(
+                    "-sizeMB must be greater than 0 and below 2^43; use -op=remove to remove the quota");
+        return switch (operation) {
+            case "set" -> _ -> sizeMb << 20;
+            case "remove" -> _ -> 0;
+            case "enable" -> Math::abs;
+            case "disable" -> old -> -Math.abs(old);
             default -> throw new CommandException("-op must be get, set, remove, enable or disable, got " + operation);
         };
-        if (operation.equals("set") && quota <= 0)
-            throw new CommandException("-sizeMB must be greater than 0; use -op=remove to remove the quota");
-        return quota;
     }
 
-    /** Clears a read-only rule set by {@code s3.bucket.quota.enforce}. */
-    private static void clearReadOnly(Buckets buckets, String bucket) throws CommandException, IOException {
-        String prefix = buckets.path(bucket) + "/";
-        PathRulesText.change(
-                buckets.filer(),
-                rules -> rules.getLocationsList().stream()
-                        .filter(rule -> rule.getLocationPrefix().equals(prefix) && rule.getReadOnly())
-                        .findFirst()
-                        .map(rule -> PathRulesText.with(
-                                rules,
-                                prefix,
-                                Optional.of(rule.toBuilder().setReadOnly(false).build())))
-                        .orElse(rules));
-    }
-
-    private static void enforce(CommandRun run) throws CommandException, ServerCallException, IOException {
-        Buckets buckets = Buckets.of(run);
-        Map<String, CollectionTotals.Total> sizes = BucketCommands.sizes(run);
-        FilerConf before = PathRulesText.read(buckets.filer());
+    private static void enforce(CommandRun run) throws CommandException, IOException {
+        Buckets buckets = Buckets.of(run.admin());
+        Function<String, CollectionTotals> sizes = BucketCommands.sizes(run);
+        FilerConf before = PathRules.read(buckets.filer());
         Map<String, Boolean> changed = new LinkedHashMap<>();
         for (Entry bucket : buckets.all()) {
             if (bucket.getQuota() <= 0) continue;
-            CollectionTotals.Total total = sizes.get(bucket.getName());
-            long used = total == null ? 0 : total.size() - total.deletedBytes();
+            long used = sizes.apply(bucket.getName()).liveBytes();
             String prefix = buckets.path(bucket.getName()) + "/";
             boolean isFull = used > bucket.getQuota();
-            if (rule(before, prefix).getReadOnly() == isFull) continue;
+            if (PathRules.rule(before, prefix).getReadOnly() == isFull) continue;
             changed.put(prefix, isFull);
             run.out()
                     .println(bucket.getName() + "\tsize:" + used + "\tquota:" + bucket.getQuota() + "\t"
                             + (isFull ? "read-only" : "writable"));
         }
         if (!changed.isEmpty() && run.flags().isOn("apply")) {
-            PathRulesText.change(buckets.filer(), rules -> {
-                FilerConf next = rules;
-                for (Map.Entry<String, Boolean> each : changed.entrySet()) {
-                    PathConf rule = rule(next, each.getKey()).toBuilder()
-                            .setReadOnly(each.getValue())
-                            .build();
-                    next = PathRulesText.with(next, each.getKey(), Optional.of(rule));
-                }
-                return next;
-            });
+            PathRules.setReadOnly(buckets.filer(), changed);
         } else if (!changed.isEmpty()) {
             run.err().println("dry run: no changes saved; use -apply to save them");
         }
     }
 
-    /** Returns the rule for a prefix, or a new empty rule if the prefix has none. */
-    private static PathConf rule(FilerConf rules, String prefix) {
-        return rules.getLocationsList().stream()
-                .filter(each -> each.getLocationPrefix().equals(prefix))
-                .findFirst()
-                .orElse(PathConf.newBuilder().setLocationPrefix(prefix).build());
-    }
-
-    private static void cleanUploads(CommandRun run) throws ServerCallException, IOException {
-        Buckets buckets = Buckets.of(run);
-        long before = run.session().clock().instant().getEpochSecond()
+    private static void cleanUploads(CommandRun run) throws IOException {
+        Buckets buckets = Buckets.of(run.admin());
+        long before = run.admin().clock().instant().getEpochSecond()
                 - run.flags().duration("timeAgo").toSeconds();
         for (Entry bucket : buckets.all()) {
             String directory = buckets.path(bucket.getName()) + "/.uploads";
-            String last = "";
-            for (List<Entry> page = page(buckets.filer(), directory, last);
-                    !page.isEmpty();
-                    page = page(buckets.filer(), directory, last)) {
-                last = page.getLast().getName();
-                for (Entry upload : page) {
-                    if (upload.getAttributes().getCrtime() > before) continue;
-                    buckets.filer()
-                            .delete(DeleteEntryRequest.newBuilder()
-                                    .setDirectory(directory)
-                                    .setName(upload.getName())
-                                    .setIsRecursive(true)
-                                    .setIsDeleteData(true)
-                                    .build());
-                    run.out().println("deleted " + directory + "/" + upload.getName());
-                }
-            }
+            new EntryWalk(buckets.filer()).children(directory, "", (_, upload) -> {
+                if (upload.getAttributes().getCrtime() > before) return;
+                buckets.filer()
+                        .delete(DeleteEntryRequest.newBuilder()
+                                .setDirectory(directory)
+                                .setName(upload.getName())
+                                .setIsRecursive(true)
+                                .setIsDeleteData(true)
+                                .build());
+                run.out().println("deleted " + directory + "/" + upload.getName());
+            });
         }
     }
 
-    private static List<Entry> page(FilerClient filer, String directory, String after) throws IOException {
-        return filer.list(directory, after, "", 1000);
-    }
-
-    private static void circuitBreaker(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void circuitBreaker(CommandRun run) throws CommandException, IOException {
         boolean isScoped =
                 run.flags().isOn("global") || !run.flags().text("buckets").isEmpty();
         if (!isScoped && Stream.of("actions", "values", "type", "disable").anyMatch(run.flags()::isExplicitlySet)) {
@@ -206,7 +160,7 @@ public final class LimitCommands {
         boolean isChanging = isScoped || run.flags().isOn("delete");
         boolean applies = isChanging && run.flags().isOn("apply");
         SharedSettings file =
-                new SharedSettings(run.session().filer().client(), CIRCUIT_BREAKER_FILE, CIRCUIT_BREAKER_FILE_MODE);
+                new SharedSettings(run.admin().filer().client(), CIRCUIT_BREAKER_FILE, CIRCUIT_BREAKER_FILE_MODE);
         byte[][] limits = new byte[1][];
         if (applies) file.change(current -> limits[0] = limits(run, current));
         else limits[0] = limits(run, file.read());

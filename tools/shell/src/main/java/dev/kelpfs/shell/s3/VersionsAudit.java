@@ -1,15 +1,15 @@
 package dev.kelpfs.shell.s3;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.Buckets;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.SimpleCommand;
-import dev.kelpfs.shell.fs.EntryWalk;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
@@ -76,8 +76,9 @@ final class VersionsAudit {
                 VersionsAudit::run);
     }
 
-    private static void run(CommandRun run) throws CommandException, ServerCallException, IOException {
-        VersionsAudit audit = new VersionsAudit(Buckets.of(run), run.flags().isOn("heal"));
+    private static void run(CommandRun run) throws CommandException, IOException {
+        VersionsAudit audit =
+                new VersionsAudit(Buckets.of(run.admin()), run.flags().isOn("heal"));
         boolean showsAll = run.flags().isOn("v");
         String prefix = run.flags().text("prefix").replaceAll("^/+|/+$", "");
         String directory = prefix.isEmpty() ? audit.buckets.directory() : audit.buckets.path(prefix);

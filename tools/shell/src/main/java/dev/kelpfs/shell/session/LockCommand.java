@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.session;
 
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 
@@ -28,6 +28,6 @@ public final class LockCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
-        run.session().lock().acquire(line -> run.err().println(line));
+        run.admin().lock().acquire(line -> run.err().println(line));
     }
 }

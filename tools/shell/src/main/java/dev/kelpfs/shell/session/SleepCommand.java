@@ -1,6 +1,6 @@
 package dev.kelpfs.shell.session;
 
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.time.Duration;
@@ -37,6 +37,6 @@ public final class SleepCommand implements ShellCommand {
             throw new CommandException(
                     "expected a number of seconds between 1 and " + MAX_SECONDS + ", got \"" + text + "\"");
         }
-        run.session().pause().sleep(Duration.ofSeconds(seconds));
+        run.admin().ticker().sleep(Duration.ofSeconds(seconds));
     }
 }

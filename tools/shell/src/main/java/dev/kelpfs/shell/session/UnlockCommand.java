@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.session;
 
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 
@@ -25,6 +25,6 @@ public final class UnlockCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
-        run.session().lock().release();
+        run.admin().lock().release();
     }
 }

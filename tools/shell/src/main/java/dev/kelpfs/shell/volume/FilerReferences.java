@@ -1,10 +1,10 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.repair.orphan.ReferencedFiles;
 import dev.kelpfs.shell.fs.ChangedEntries;
-import dev.kelpfs.shell.fs.EntryWalk;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;

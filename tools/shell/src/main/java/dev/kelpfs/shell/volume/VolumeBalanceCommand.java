@@ -1,12 +1,13 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.PlannedSteps;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.plan.MovePlanner;
 import dev.kelpfs.repair.step.PlanRunner;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.collection.KnownCollections;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
@@ -60,14 +61,13 @@ public final class VolumeBalanceCommand implements ShellCommand {
         if (!collection.equals(ALL)) KnownCollections.requireMatch(run, collection, selected);
         PlannedSteps.Planner planner = cluster -> MovePlanner.balance(
                 cluster, volume -> selected.test(volume.collection().text()));
-        PlannedSteps steps =
-                new PlannedSteps(run, Math.max(0, run.flags().integer("ioBytePerSecond")), run.wantsJson());
-        if (!run.flags().isOn("apply") && !run.flags().isOn("force")) {
-            steps.show(planner.plan(PlannedSteps.cluster(run)));
-            return;
-        }
-        run.requireLock();
+
         int parallelMoves = Math.clamp(run.flags().integer("maxParallelization"), 1, MAX_CONCURRENT);
-        steps.runAll(planner, new PlanRunner.Limits(parallelMoves, parallelMoves), 0);
+        Plans.run(
+                run,
+                planner,
+                Math.max(0, run.flags().integer("ioBytePerSecond")),
+                new PlanRunner.Limits(parallelMoves, parallelMoves),
+                0);
     }
 }

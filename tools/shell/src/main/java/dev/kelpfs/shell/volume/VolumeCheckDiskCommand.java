@@ -1,5 +1,8 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
@@ -7,8 +10,6 @@ import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -57,11 +58,12 @@ public final class VolumeCheckDiskCommand implements ShellCommand {
         boolean json = run.wantsJson();
         boolean apply = run.flags().isOn("apply") || run.flags().isOn("force");
         if (apply) run.requireLock();
-        ClusterView cluster = PlannedSteps.cluster(run);
+        ClusterView cluster = run.admin().masters().cluster();
         String id = run.flags().text("volumeId");
-        List<ReplicatedVolume> volumes = id.isEmpty() ? cluster.volumes() : List.of(ClusterLookup.volume(cluster, id));
+        List<ReplicatedVolume> volumes =
+                id.isEmpty() ? cluster.volumes() : List.of(ClusterLookup.volume(cluster, VolumeIdFlags.parse(id)));
         ReplicaReconciler reconciler =
-                new ReplicaReconciler(run.session().channels(), run.session().random());
+                new ReplicaReconciler(run.admin().channels(), run.admin().random());
         List<Row> rows = new ArrayList<>();
         List<ReplicatedVolume> replicated =
                 volumes.stream().filter(volume -> volume.replicas().size() > 1).toList();

@@ -1,17 +1,18 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.shell.collection.KnownCollections;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.VolumeFilter;
 import dev.kelpfs.wire.volume.VolumeConfigureRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,13 +64,13 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
         String pattern = run.flags().text("collectionPattern");
         if (id.isEmpty() == pattern.isEmpty())
             throw new CommandException("specify exactly one of -volumeId and -collectionPattern");
-        ClusterView cluster = PlannedSteps.cluster(run);
+        ClusterView cluster = run.admin().masters().cluster();
         List<ReplicatedVolume> volumes = id.isEmpty()
                 ? cluster.volumes().stream()
-                        .filter(candidate -> VolumeFilter.matchesCollection(
+                        .filter(candidate -> KnownCollections.matches(
                                 pattern, candidate.collection().text()))
                         .toList()
-                : List.of(ClusterLookup.volume(cluster, id));
+                : List.of(ClusterLookup.volume(cluster, VolumeIdFlags.parse(id)));
         List<String> failures = new ArrayList<>();
         for (ReplicatedVolume volume : volumes) {
             for (StorageServer server : volume.servers()) {
@@ -78,9 +79,9 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
                         .setVolumeId(volume.id().bits())
                         .setReplication(changed)
                         .build();
-                String error = run.session()
-                        .volumeServers()
-                        .send(
+                String error = run.admin()
+                        .servers()
+                        .volumeServer(
                                 "changing the replication of volume " + volume.id(),
                                 server.address(),
                                 MasterRpc.LONG_TIMEOUT,
@@ -91,7 +92,7 @@ public final class VolumeConfigureReplicationCommand implements ShellCommand {
                 else failures.add(server + ": " + error);
             }
         }
-        if (!failures.isEmpty()) throw new CommandException(String.join("; ", failures));
+        CommandException.throwIfAny(failures);
         if (volumes.isEmpty()) throw new CommandException("no collection matches " + pattern);
     }
 

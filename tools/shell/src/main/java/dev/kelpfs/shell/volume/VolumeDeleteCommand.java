@@ -1,5 +1,10 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.client.ServerRpc;
+import dev.kelpfs.admin.volume.ClusterLookup;
+import dev.kelpfs.admin.volume.PlannedSteps;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
@@ -7,13 +12,8 @@ import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.rpc.ErrorCode;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.client.VolumeServerRpc;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
-import dev.kelpfs.shell.volume.Replicas.Replica;
 import dev.kelpfs.wire.volume.VolumeDeleteRequest;
 import dev.kelpfs.wire.volume.VolumeStatusRequest;
 import java.time.Duration;
@@ -33,7 +33,7 @@ public final class VolumeDeleteCommand implements ShellCommand {
                     true,
                     "first copy any files that only this replica has to the other replicas;"
                             + " set to false for a bad replica"),
-            PlannedSteps.APPLY));
+            Plans.APPLY));
 
     @Override
     public String name() {
@@ -61,40 +61,40 @@ public final class VolumeDeleteCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
-        boolean apply = run.flags().isOn(PlannedSteps.APPLY.name());
+        boolean apply = run.flags().isOn(Plans.APPLY.name());
         if (apply) run.requireLock();
         String node = run.required("node");
         long volume = VolumeIdFlags.parse(run.required("volumeId"));
         Duration limit = run.flags().duration("timeout");
         if (limit.isNegative()) throw new CommandException("-timeout must not be negative");
-        ClusterTopology topology = ClusterTopology.fetch(run.session().masters());
-        Replica replica = Replicas.on(topology, node, volume);
-        String others = Replicas.where(topology, row -> row.id() == volume).stream()
-                .map(Replica::server)
-                .filter(server -> !server.equals(replica.server()))
-                .map(String::valueOf)
+        ClusterView cluster = run.admin().masters().cluster();
+        VolumeReplica replica = ClusterLookup.replica(cluster, volume, node);
+        String others = cluster.replicas(replica.volume()).stream()
+                .filter(other -> !other.equals(replica))
+                .map(other -> other.address().toString())
                 .collect(Collectors.joining(", "));
         if (!apply) {
             run.out()
-                    .println("dry run: would delete volume " + volume + " from " + replica.server()
+                    .println("dry run: would delete volume " + volume + " from " + replica.address()
                             + (others.isEmpty() ? ", which holds the only replica" : "; replicas remain on " + others));
             return;
         }
         if (!others.isEmpty() && run.flags().isOn("keepFiles")) {
-            deleteSurplus(run, node);
+            deleteSurplus(run, ClusterLookup.volume(cluster, volume), replica);
             return;
         }
         Duration timeout = limit.isZero() ? DEFAULT_TIMEOUT : limit;
         VolumeDeleteRequest request =
                 VolumeDeleteRequest.newBuilder().setVolumeId((int) volume).build();
-        VolumeServerRpc servers = run.session().volumeServers();
-        servers.send("deleting volume " + volume, replica.server(), timeout, stub -> stub.volumeDelete(request));
+        ServerRpc servers = run.admin().servers();
+        servers.volumeServer(
+                "deleting volume " + volume, replica.address(), timeout, stub -> stub.volumeDelete(request));
         if (exists(servers, replica)) {
             throw new CommandException(
-                    "volume " + volume + " is still present on " + replica.server() + " after being deleted");
+                    "volume " + volume + " is still present on " + replica.address() + " after being deleted");
         }
         run.out()
-                .println("deleted volume " + volume + " from " + replica.server()
+                .println("deleted volume " + volume + " from " + replica.address()
                         + (others.isEmpty() ? ", which held the only replica" : ""));
     }
 
@@ -102,33 +102,30 @@ public final class VolumeDeleteCommand implements ShellCommand {
      * Deletes a replica after copying its unique files to the other replicas. An over-replicated volume, e.g. after
      * volume.copy, may have received writes on only one replica.
      */
-    private static void deleteSurplus(CommandRun run, String node)
+    private static void deleteSurplus(CommandRun run, ReplicatedVolume volume, VolumeReplica surplus)
             throws CommandException, ServerCallException, InterruptedException {
-        ClusterView cluster = PlannedSteps.cluster(run);
-        ReplicatedVolume volume = ClusterLookup.volume(cluster, run.required("volumeId"));
-        VolumeReplica surplus = ClusterLookup.replica(cluster, volume, node);
         List<VolumeReplica> kept = volume.replicas().stream()
                 .filter(other -> !other.equals(surplus))
                 .toList();
         try {
             if (!volume.conflict().isEmpty())
                 throw new CommandException("volume " + volume.id() + ": " + volume.conflict());
-            new PlannedSteps(run, 0, false)
-                    .runStep(new VolumeStep.Trim(volume, surplus, kept, "has a replica selected for deletion"));
+            PlannedSteps.requireDone(new PlannedSteps(run.admin(), run, 0)
+                    .runStep(new VolumeStep.Trim(volume, surplus, kept, "has a replica selected for deletion")));
         } catch (CommandException e) {
             throw new CommandException(
                     e.getMessage() + "; if this replica is bad, use -keepFiles=false to delete it anyway");
         }
     }
 
-    private static boolean exists(VolumeServerRpc servers, Replica replica) throws ServerCallException {
+    private static boolean exists(ServerRpc servers, VolumeReplica replica) throws ServerCallException {
         VolumeStatusRequest request = VolumeStatusRequest.newBuilder()
-                .setVolumeId((int) replica.volume())
+                .setVolumeId(replica.volume().bits())
                 .build();
         try {
-            servers.send(
+            servers.volumeServer(
                     "status request for volume " + replica.volume(),
-                    replica.server(),
+                    replica.address(),
                     Duration.ofSeconds(10),
                     stub -> stub.volumeStatus(request));
             return true;

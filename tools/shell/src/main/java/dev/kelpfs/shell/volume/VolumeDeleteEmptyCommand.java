@@ -1,16 +1,15 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.VolumeReplica;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.collection.KnownCollections;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.VolumeFilter;
 import dev.kelpfs.wire.volume.VolumeDeleteRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,20 +58,20 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
         boolean apply = run.flags().isOn("apply") || run.flags().isOn("force");
         if (apply) run.requireLock();
         Duration quiet = run.flags().duration("quietFor");
-        long cutoffSeconds = run.session().clock().instant().minus(quiet).getEpochSecond();
+        long cutoffSeconds = run.admin().clock().instant().minus(quiet).getEpochSecond();
         String pattern = run.flags().text("collectionPattern");
         if (!pattern.isEmpty())
-            KnownCollections.requireMatch(run, pattern, name -> VolumeFilter.matchesCollection(pattern, name));
+            KnownCollections.requireMatch(run, pattern, name -> KnownCollections.matches(pattern, name));
         List<String> failures = new ArrayList<>();
-        for (ReplicatedVolume volume : PlannedSteps.cluster(run).volumes()) {
+        for (ReplicatedVolume volume : run.admin().masters().cluster().volumes()) {
             boolean chosen =
-                    VolumeFilter.matchesCollection(pattern, volume.collection().text())
+                    KnownCollections.matches(pattern, volume.collection().text())
                             && volume.replicas().stream().allMatch(replica -> isEmpty(replica, cutoffSeconds));
             if (!chosen) continue;
             run.out().println("volume " + volume.id() + " is empty on " + volume.servers());
             if (apply) delete(run, volume, failures);
         }
-        if (!failures.isEmpty()) throw new CommandException(String.join("; ", failures));
+        CommandException.throwIfAny(failures);
         if (!apply) run.out().println("dry run: nothing deleted; use -apply to delete the volumes");
     }
 
@@ -90,9 +89,9 @@ public final class VolumeDeleteEmptyCommand implements ShellCommand {
         for (VolumeReplica replica : volume.replicas()) {
             if (!run.holdsLock()) throw new CommandException(run.lockLost());
             try {
-                run.session()
-                        .volumeServers()
-                        .send(
+                run.admin()
+                        .servers()
+                        .volumeServer(
                                 "deleting volume " + volume.id(),
                                 replica.server().address(),
                                 MasterRpc.LONG_TIMEOUT,

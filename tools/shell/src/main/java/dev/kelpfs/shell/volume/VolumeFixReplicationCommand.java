@@ -1,17 +1,17 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.PlannedSteps;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.plan.RepairPlanner;
 import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.repair.step.PlanRunner;
-import dev.kelpfs.shell.client.ServerCallException;
 import dev.kelpfs.shell.collection.KnownCollections;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.VolumeFilter;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -64,27 +64,21 @@ public final class VolumeFixReplicationCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
-        PlannedSteps steps = new PlannedSteps(run, 0, run.wantsJson());
-        PlannedSteps.Planner planner = planner(run);
-        if (!run.flags().isOn("apply") && !run.flags().isOn("force")) {
-            steps.show(planner.plan(PlannedSteps.cluster(run)));
-            return;
-        }
-        run.requireLock();
+
         PlanRunner.Limits limits =
                 new PlanRunner.Limits(number(run, "maxParallelization"), number(run, "maxParallelizationPerServer"));
-        steps.runAll(planner, limits, Math.clamp(run.flags().integer("retry"), 0, MAX_CONCURRENT));
+        Plans.run(run, planner(run), 0, limits, Math.clamp(run.flags().integer("retry"), 0, MAX_CONCURRENT));
     }
 
     private static PlannedSteps.Planner planner(CommandRun run) throws CommandException, ServerCallException {
         String pattern = run.flags().text("collectionPattern");
         if (!pattern.isEmpty())
-            KnownCollections.requireMatch(run, pattern, name -> VolumeFilter.matchesCollection(pattern, name));
+            KnownCollections.requireMatch(run, pattern, name -> KnownCollections.matches(pattern, name));
         boolean removes = run.flags().isOn("doDelete");
         long maxVolumes = run.flags().integer("volumesPerStep");
         if (maxVolumes < 0) throw new CommandException("-volumesPerStep must not be negative, got " + maxVolumes);
-        Predicate<ReplicatedVolume> selected = volume ->
-                VolumeFilter.matchesCollection(pattern, volume.collection().text());
+        Predicate<ReplicatedVolume> selected =
+                volume -> KnownCollections.matches(pattern, volume.collection().text());
         return cluster -> RepairPlanner.plan(cluster, selected).stream()
                 .filter(step -> removes || !(step instanceof VolumeStep.Trim))
                 .limit(maxVolumes == 0 ? Long.MAX_VALUE : maxVolumes)

@@ -1,5 +1,9 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.health.OfflineFiler;
+import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.filerclient.FilerClient;
@@ -10,17 +14,13 @@ import dev.kelpfs.repair.orphan.OrphanSearch;
 import dev.kelpfs.repair.orphan.OrphanSearch.Found;
 import dev.kelpfs.repair.orphan.ReferencedFiles;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.cluster.OfflineFiler;
 import dev.kelpfs.shell.collection.KnownCollections;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.fs.ChunkCheck;
 import dev.kelpfs.shell.fs.FileVerification;
 import dev.kelpfs.shell.fs.LostFiles;
 import dev.kelpfs.shell.progress.Progress;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.kelp.KnownNames;
 import java.io.IOException;
 import java.time.Instant;
@@ -81,7 +81,7 @@ public final class VolumeFsckCommand implements ShellCommand {
     }
 
     @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, IOException, InterruptedException {
+    public void run(CommandRun run) throws CommandException, IOException, InterruptedException {
         run.rejectArguments();
         if (run.flags().isOn("findMissingChunksInFiler")) {
             findMissing(run);
@@ -91,22 +91,22 @@ public final class VolumeFsckCommand implements ShellCommand {
             throw new CommandException("-reallyDeleteFilerEntries requires -findMissingChunksInFiler");
         }
         if (run.flags().isOn("reallyDeleteFromVolume")) run.requireLock();
-        checkAllStoresOnline(run, run.session().masters().filers());
+        checkAllStoresOnline(run, run.admin().masters().filers());
         List<ReplicatedVolume> volumes = volumes(run);
         List<VolumeId> ids = volumes.stream().map(ReplicatedVolume::id).toList();
-        try (ReferencedFiles references = new ReferencedFiles(ids, run.session().random())) {
+        try (ReferencedFiles references = new ReferencedFiles(ids, run.admin().random())) {
             long files;
             try (Progress progress = run.progress("scanning metadata", "chunks")
-                    .withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0)) {
-                files = new FilerReferences(run.session().filer().client(), references, progress).collect();
+                    .withTotal(CollectionTotals.files(run.admin().masters().cluster()), 0)) {
+                files = new FilerReferences(run.admin().filer().client(), references, progress).collect();
             }
             if (!run.wantsJson()) run.out().println("the filer has " + files + " files");
             // Check again, since the scan can take hours: a filer that went offline in the meantime would be silently
             // left out of the scan below.
-            List<KnownNames> known = run.session().masters().filers();
+            List<KnownNames> known = run.admin().masters().filers();
             if (run.flags().isOn("reallyDeleteFromVolume")) checkAllStoresOnline(run, known);
-            for (ServerAddress other : run.session().filer().others(known)) {
-                try (FilerClient filer = run.session().filer().connect(other);
+            for (ServerAddress other : run.admin().filer().others(known)) {
+                try (FilerClient filer = run.admin().filer().connect(other);
                         Progress progress = run.progress("scanning metadata on " + other, "chunks")) {
                     long otherFiles = new FilerReferences(filer, references, progress).collect();
                     if (!run.wantsJson())
@@ -165,9 +165,9 @@ public final class VolumeFsckCommand implements ShellCommand {
             throws CommandException, ServerCallException, InterruptedException {
         boolean json = run.wantsJson();
         boolean isDeleting = run.flags().isOn("reallyDeleteFromVolume");
-        Instant storedBefore = run.session().clock().instant().minus(run.flags().duration("cutoffTimeAgo"));
+        Instant storedBefore = run.admin().clock().instant().minus(run.flags().duration("cutoffTimeAgo"));
         OrphanSearch search =
-                new OrphanSearch(run.session().channels(), run.session().random());
+                new OrphanSearch(run.admin().channels(), run.admin().random());
         List<String> failures = new ArrayList<>();
         long orphans = 0;
         long deleted = 0;
@@ -194,14 +194,14 @@ public final class VolumeFsckCommand implements ShellCommand {
         }
         if (!json && orphans == 0 && failures.isEmpty()) run.out().println("no orphan data");
         if (!json && isDeleting) run.out().println("deleted " + deleted + " orphans");
-        if (!failures.isEmpty()) throw new CommandException(String.join("; ", failures));
+        CommandException.throwIfAny(failures);
     }
 
-    private static void findMissing(CommandRun run) throws CommandException, ServerCallException, IOException {
+    private static void findMissing(CommandRun run) throws CommandException, IOException {
         boolean json = run.wantsJson();
         boolean isDeleting = run.flags().isOn("reallyDeleteFilerEntries");
         if (isDeleting) run.requireLock();
-        FilerClient filer = run.session().filer().client();
+        FilerClient filer = run.admin().filer().client();
         LostFiles lost = new LostFiles(filer);
         long[] count = new long[3];
         FileVerification.Reporter report = result -> {
@@ -213,7 +213,7 @@ public final class VolumeFsckCommand implements ShellCommand {
             if (isDeleting && tryDelete(run, json, lost, result.path())) count[2]++;
         };
         try (Progress progress = run.progress("checking", "chunks")
-                .withTotal(ClusterTopology.fetch(run.session().masters()).files(), 0)) {
+                .withTotal(CollectionTotals.files(run.admin().masters().cluster()), 0)) {
             new FileVerification(filer, new ChunkCheck(run.session()))
                     .below("/", entry -> true, report.countedBy(progress));
         }
@@ -233,7 +233,7 @@ public final class VolumeFsckCommand implements ShellCommand {
     }
 
     private static List<ReplicatedVolume> volumes(CommandRun run) throws CommandException, ServerCallException {
-        List<ReplicatedVolume> all = PlannedSteps.cluster(run).volumes();
+        List<ReplicatedVolume> all = run.admin().masters().cluster().volumes();
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
         for (long id : ids) {
             if (all.stream().noneMatch(volume -> volume.id().value() == id))

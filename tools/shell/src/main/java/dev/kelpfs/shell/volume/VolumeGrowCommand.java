@@ -1,15 +1,14 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
-import dev.kelpfs.shell.topology.DiskView;
-import dev.kelpfs.shell.topology.VolumeRow;
 import dev.kelpfs.wire.master.VolumeGrowRequest;
 import java.util.List;
 import java.util.Set;
@@ -57,43 +56,41 @@ public final class VolumeGrowCommand implements ShellCommand {
         long count = run.flags().integer("count");
         if (count < 1 || count > MAX_VOLUMES)
             throw new CommandException("-count must be between 1 and " + MAX_VOLUMES + ", got " + count);
-        MasterRpc masters = run.session().masters();
-        ClusterTopology before = ClusterTopology.fetch(masters);
-        DiskView disk = before.nodes()
-                .flatMap(node -> node.disks().stream())
-                .filter(candidate -> candidate.volumes().stream()
-                        .anyMatch(volume -> volume.collection().equals(collection)))
+        MasterRpc masters = run.admin().masters();
+        ClusterView before = masters.cluster();
+        ReplicatedVolume template = before.volumes().stream()
+                .filter(volume -> volume.collection().text().equals(collection))
                 .findFirst()
                 .orElseThrow(() -> new CommandException(
                         "collection " + collection + " has no volume to copy the replication setting from;"
                                 + " see collection.list, or write a file to create the collection"));
-        VolumeRow template = disk.volumes().stream()
-                .filter(volume -> volume.collection().equals(collection))
-                .findFirst()
-                .orElseThrow();
+
         String type = run.flags().text("diskType");
         VolumeGrowRequest request = VolumeGrowRequest.newBuilder()
                 .setWritableVolumeCount((int) count)
                 .setCollection(collection)
-                .setReplication(template.replicaPlacement())
-                .setTtl(template.ttl())
-                .setDiskType(type.isEmpty() ? disk.type() : type)
+                .setReplication(template.placement().toString())
+                .setTtl(template.ttl().toString())
+                .setDiskType(
+                        type.isEmpty()
+                                ? template.replicas().getFirst().diskType().readable()
+                                : type)
                 .setDataCenter(run.flags().text("dataCenter"))
                 .setRack(run.flags().text("rack"))
                 .setDataNode(run.flags().text("dataNode"))
                 .build();
         masters.callLeader("creating volumes", MasterRpc.LONG_TIMEOUT, stub -> stub.volumeGrow(request));
-        Set<Long> created = ids(ClusterTopology.fetch(masters), collection);
+        Set<Long> created = ids(masters.cluster(), collection);
         created.removeAll(ids(before, collection));
         run.out()
                 .println("created " + created.size() + " volumes in collection " + collection + ": "
                         + created.stream().map(String::valueOf).collect(Collectors.joining(", ")));
     }
 
-    private static Set<Long> ids(ClusterTopology topology, String collection) {
-        return topology.volumes()
-                .filter(volume -> volume.collection().equals(collection))
-                .map(VolumeRow::id)
+    private static Set<Long> ids(ClusterView cluster, String collection) {
+        return cluster.volumes().stream()
+                .filter(volume -> volume.collection().text().equals(collection))
+                .map(volume -> volume.id().value())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.shell.command.CommandException;
 import java.util.List;
 import java.util.TreeSet;
 

@@ -1,14 +1,14 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.health.VolumeChecks;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
-import dev.kelpfs.shell.topology.VolumeFilter;
 import dev.kelpfs.wire.master.VolumeListResponse;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public final class VolumeListCommand implements ShellCommand {
     private static final FlagTable FLAGS = FlagTable.bare(List.of(
             Flag.integer(
                     "v",
-                    TopologyText.ALL,
+                    VolumeTree.ALL,
                     "level of detail: 0 topology, 1 data centers, 2 racks, 3 servers, 4 disks, 5 volumes"),
             Flag.text(
                     "collectionPattern",
@@ -61,22 +61,19 @@ public final class VolumeListCommand implements ShellCommand {
         run.rejectArguments();
         boolean json = run.wantsJson();
         int depth = depth(run.flags().integer("v"));
-        VolumeListResponse response = ClusterTopology.response(run.session().masters());
+        VolumeListResponse response = run.admin().masters().volumeList();
         VolumeFilter filter = filter(run.flags(), response.getVolumeSizeLimitMb());
-        ClusterTopology topology = ClusterTopology.of(response, filter);
-        if (json) {
-            run.json(topology);
-        } else {
-            run.out().print(TopologyText.of(topology, depth));
-        }
-        ClusterTopology unfiltered = ClusterTopology.of(response, VolumeFilter.OFF);
-        UnknownLocations.warnings(unfiltered, filter).forEach(run.err()::println);
-        DuplicateVolumeIds.warnings(unfiltered).forEach(run.err()::println);
+        ClusterView cluster = run.admin().masters().view(response.getTopologyInfo());
+        VolumeTree tree = VolumeTree.of(response, filter);
+        if (json) run.json(tree);
+        else run.out().print(tree.text(depth));
+        filter.warnings(cluster.servers()).forEach(run::warning);
+        VolumeChecks.sharedIds(cluster).values().forEach(text -> run.warning("warning: " + text));
     }
 
     private static int depth(long level) throws CommandException {
-        if (level < 0) throw new CommandException("-v must be between 0 and " + TopologyText.ALL + ", got " + level);
-        return (int) Math.min(level, TopologyText.ALL);
+        if (level < 0) throw new CommandException("-v must be between 0 and " + VolumeTree.ALL + ", got " + level);
+        return (int) Math.min(level, VolumeTree.ALL);
     }
 
     private static VolumeFilter filter(FlagValues flags, long sizeLimitMb) throws CommandException {

@@ -1,19 +1,16 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.ClusterLookup;
+import dev.kelpfs.admin.volume.Volumes;
+import dev.kelpfs.admin.volume.Volumes.Mark;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.client.VolumeServerRpc;
-import dev.kelpfs.shell.command.CommandException;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.topology.ClusterTopology;
-import dev.kelpfs.shell.volume.Replicas.Replica;
-import dev.kelpfs.wire.volume.VolumeMarkReadonlyRequest;
-import dev.kelpfs.wire.volume.VolumeMarkWritableRequest;
-import dev.kelpfs.wire.volume.VolumeStatusRequest;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,18 +29,6 @@ public final class VolumeMarkCommand implements ShellCommand {
             Flag.toggle("writable", false, "mark as writable"),
             Flag.toggle("readonly", false, "mark as read-only, rejecting deletions too"),
             Flag.toggle("readonlyCanDelete", false, "mark as read-only, but allow deletions")));
-
-    private enum Mark {
-        WRITABLE("writable"),
-        READONLY("readonly"),
-        READONLY_CAN_DELETE("readonlyCanDelete");
-
-        private final String flag;
-
-        Mark(String flag) {
-            this.flag = flag;
-        }
-    }
 
     @Override
     public String name() {
@@ -77,79 +62,31 @@ public final class VolumeMarkCommand implements ShellCommand {
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
         Mark mark = mark(run);
-        List<Replica> replicas =
-                replicas(run, ClusterTopology.fetch(run.session().masters()));
-        List<String> failures = new ArrayList<>();
-        int marked = 0;
-        for (Replica replica : replicas) {
-            if (!run.holdsLock()) {
-                failures.add(run.lockLost());
-                break;
-            }
-            try {
-                mark(run.session().volumeServers(), replica, mark);
-                marked++;
-                run.out().println("volume " + replica.volume() + " on " + replica.server() + " is now " + mark.flag);
-            } catch (ServerCallException | CommandException e) {
-                failures.add(e.getMessage());
-            }
-        }
-        if (!failures.isEmpty()) {
-            throw new CommandException("failed to mark " + (replicas.size() - marked) + " of " + replicas.size()
-                    + " replicas: " + String.join("; ", failures));
-        }
+        new Volumes(run.admin(), run).mark(replicas(run, run.admin().masters().cluster()), mark);
     }
 
     private static Mark mark(CommandRun run) throws CommandException {
         List<Mark> selected = Stream.of(Mark.values())
-                .filter(mark -> run.flags().isOn(mark.flag))
+                .filter(mark -> run.flags().isOn(mark.label()))
                 .toList();
         if (selected.size() != 1)
             throw new CommandException("specify exactly one of -writable, -readonly and -readonlyCanDelete");
         return selected.getFirst();
     }
 
-    private static List<Replica> replicas(CommandRun run, ClusterTopology topology) throws CommandException {
+    private static List<VolumeReplica> replicas(CommandRun run, ClusterView cluster) throws CommandException {
         String collection = run.flags().text("collection");
         boolean single = !run.flags().text("node").isEmpty()
                 || !run.flags().text("volumeId").isEmpty();
         if (single == !collection.isEmpty())
             throw new CommandException("specify either -node and -volumeId, or -collection");
         if (single)
-            return List.of(Replicas.on(topology, run.required("node"), VolumeIdFlags.parse(run.required("volumeId"))));
-        List<Replica> replicas = Replicas.ofCollection(topology, collection.equals(UNNAMED) ? "" : collection);
+            return List.of(ClusterLookup.replica(
+                    cluster, VolumeIdFlags.parse(run.required("volumeId")), run.required("node")));
+        List<VolumeReplica> replicas = cluster.replicas()
+                .filter(replica -> replica.info().getCollection().equals(collection.equals(UNNAMED) ? "" : collection))
+                .toList();
         if (replicas.isEmpty()) throw new CommandException("collection " + collection + " has no volumes");
         return replicas;
-    }
-
-    private static void mark(VolumeServerRpc servers, Replica replica, Mark mark)
-            throws ServerCallException, CommandException {
-        String operation = "marking volume " + replica.volume();
-        int id = (int) replica.volume();
-        servers.send(operation, replica.server(), MasterRpc.SHORT_TIMEOUT, stub -> switch (mark) {
-            case WRITABLE ->
-                stub.volumeMarkWritable(
-                        VolumeMarkWritableRequest.newBuilder().setVolumeId(id).build());
-            case READONLY, READONLY_CAN_DELETE ->
-                stub.volumeMarkReadonly(VolumeMarkReadonlyRequest.newBuilder()
-                        .setVolumeId(id)
-                        .setPersist(true)
-                        .setCanDelete(mark == Mark.READONLY_CAN_DELETE)
-                        .build());
-        });
-        boolean readOnly = servers.send(
-                        "status request for volume " + replica.volume(),
-                        replica.server(),
-                        MasterRpc.SHORT_TIMEOUT,
-                        stub -> stub.volumeStatus(
-                                VolumeStatusRequest.newBuilder().setVolumeId(id).build()))
-                .getIsReadOnly();
-        if (readOnly == (mark == Mark.WRITABLE)) {
-            throw new CommandException(
-                    "volume " + replica.volume() + " on " + replica.server() + " was marked but is still "
-                            + (readOnly
-                                    ? "read-only: its disk is low on space, or a scrub found corruption; see the server log"
-                                    : "writable"));
-        }
     }
 }

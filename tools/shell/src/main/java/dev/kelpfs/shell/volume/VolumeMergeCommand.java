@@ -1,5 +1,8 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
@@ -7,8 +10,6 @@ import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -48,15 +49,15 @@ public final class VolumeMergeCommand implements ShellCommand {
         run.rejectArguments();
         boolean apply = run.flags().isOn("apply");
         if (apply) run.requireLock();
-        ClusterView cluster = PlannedSteps.cluster(run);
-        ReplicatedVolume volume = ClusterLookup.volume(cluster, run.required("volumeId"));
+        ClusterView cluster = run.admin().masters().cluster();
+        ReplicatedVolume volume = ClusterLookup.volume(cluster, VolumeIdFlags.parse(run.required("volumeId")));
         if (volume.replicas().size() < 2) throw new CommandException("volume " + volume.id() + " has only one replica");
         if (!volume.conflict().isEmpty()) {
             throw new CommandException("volume " + volume.id() + " has conflicting replicas: " + volume.conflict());
         }
         try (Progress _ = run.progress("comparing volume " + volume.id(), "")) {
             ReplicaReconciler.Result result = new ReplicaReconciler(
-                            run.session().channels(), run.session().random())
+                            run.admin().channels(), run.admin().random())
                     .reconcile(
                             volume.id(),
                             volume.servers().stream()

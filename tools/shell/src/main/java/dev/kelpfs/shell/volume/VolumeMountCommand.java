@@ -1,11 +1,12 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.StorageServer;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.volume.VolumeMountRequest;
@@ -46,11 +47,11 @@ public final class VolumeMountCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
-        StorageServer server = ClusterLookup.server(PlannedSteps.cluster(run), run.required("node"));
+        StorageServer server = ClusterLookup.server(run.admin().masters().cluster(), run.required("node"));
         long volume = VolumeIdFlags.parse(run.required("volumeId"));
-        run.session()
-                .volumeServers()
-                .send(
+        run.admin()
+                .servers()
+                .volumeServer(
                         "mounting volume " + volume,
                         server.address(),
                         MasterRpc.LONG_TIMEOUT,

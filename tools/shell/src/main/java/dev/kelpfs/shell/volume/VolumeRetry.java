@@ -1,13 +1,13 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.SeaweedErrors;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.wire.master.LookupVolumeRequest;
 import java.time.Duration;
@@ -44,8 +44,9 @@ final class VolumeRetry {
                 return Optional.of(step.run(current));
             } catch (StepFailedException e) {
                 if (polls == MAX_POLLS || ErrorCode.of(e) != ErrorCode.VOLUME_NOT_FOUND) throw e;
-                run.session().pause().sleep(POLL_INTERVAL);
-                Optional<ReplicatedVolume> latest = PlannedSteps.cluster(run).volume(volume.id());
+                run.admin().ticker().sleep(POLL_INTERVAL);
+                Optional<ReplicatedVolume> latest =
+                        run.admin().masters().cluster().volume(volume.id());
                 if (latest.isPresent()) current = latest.get();
                 else if (isDeleted(run, volume.id())) return Optional.empty();
                 else throw e;
@@ -62,7 +63,7 @@ final class VolumeRetry {
                 .addVolumeOrFileIds(volume.toString())
                 .build();
         return run
-                .session()
+                .admin()
                 .masters()
                 .callLeader("lookup of volume " + volume, MasterRpc.SHORT_TIMEOUT, stub -> stub.lookupVolume(request))
                 .getVolumeIdLocationsList()

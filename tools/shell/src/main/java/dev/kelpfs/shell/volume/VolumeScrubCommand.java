@@ -1,30 +1,19 @@
 package dev.kelpfs.shell.volume;
 
-import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.ServerScrub;
+import dev.kelpfs.admin.volume.Volumes;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.progress.Progress;
-import dev.kelpfs.shell.topology.ClusterTopology;
 import dev.kelpfs.wire.volume.ScrubVolumeRequest;
-import dev.kelpfs.wire.volume.ScrubVolumeResponse;
 import dev.kelpfs.wire.volume.VolumeScrubMode;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorCompletionService;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The {@code volume.scrub} command. */
 public final class VolumeScrubCommand implements ShellCommand {
-    /** Scrub timeout per server. A rate-limited scrub of several terabytes can take days. */
-    private static final Duration TIMEOUT = Duration.ofDays(30);
 
     private static final int MAX_CONCURRENT = 1_000;
 
@@ -81,35 +70,16 @@ public final class VolumeScrubCommand implements ShellCommand {
                 .setMarkBrokenVolumesReadonly(run.flags().isOn("markBrokenReadonly"))
                 .build();
         List<Long> ids = VolumeIdFlags.list(run.flags().text("volumeId"));
-        Map<ServerAddress, List<Long>> volumes = Replicas.byServer(
-                ClusterTopology.fetch(run.session().masters()), run.flags().text("node"), ids);
         boolean details = run.flags().isOn("details");
-        List<ServerScrub> scrubs = new ArrayList<>();
-        try (ExecutorService threads = Executors.newFixedThreadPool(
-                        (int) parallelServers, Thread.ofVirtual().factory());
-                Progress progress = run.progress("scrubbing", "servers").withTotal(volumes.size(), 0)) {
-            ExecutorCompletionService<ServerScrub> completed = new ExecutorCompletionService<>(threads);
-            volumes.forEach(
-                    (server, serverVolumes) -> completed.submit(() -> scrub(run, server, serverVolumes, request)));
-            try {
-                for (int i = 0; i < volumes.size(); i++) {
-                    ServerScrub scrub = completed.take().get();
-                    scrubs.add(scrub);
-                    if (!json) scrub.print(run.out(), details);
-                    progress.add(1, 0);
-                }
-            } catch (InterruptedException e) {
-                threads.shutdownNow();
-                throw e;
-            } catch (ExecutionException e) {
-                threads.shutdownNow();
-                throw new IllegalStateException("scrub failed with an unexpected error", e.getCause());
-            }
-        }
+        List<ServerScrub> scrubs = new Volumes(run.admin(), run)
+                .scrub(request, run.flags().text("node"), ids, (int) parallelServers, scrub -> {
+                    if (json) return;
+                    run.out().println(scrub.summary());
+                    if (details) scrub.details().forEach(detail -> run.out().println("  " + detail));
+                });
         if (json) run.json(scrubs);
         else run.out().println(ServerScrub.total(scrubs));
-        List<String> problems = scrubs.stream().flatMap(ServerScrub::problems).toList();
-        if (!problems.isEmpty()) throw new CommandException(String.join("; ", problems));
+        ServerScrub.requireClean(scrubs);
     }
 
     private static VolumeScrubMode mode(String text) throws CommandException {
@@ -119,20 +89,5 @@ public final class VolumeScrubCommand implements ShellCommand {
             case "full" -> VolumeScrubMode.FULL;
             default -> throw new CommandException("-mode must be index, local or full, got \"" + text + "\"");
         };
-    }
-
-    private static ServerScrub scrub(
-            CommandRun run, ServerAddress server, List<Long> volumes, ScrubVolumeRequest request) {
-        if (!run.holdsLock()) return ServerScrub.failed(server, run.lockLost());
-        ScrubVolumeRequest.Builder serverRequest = request.toBuilder();
-        volumes.forEach(id -> serverRequest.addVolumeIds((int) (long) id));
-        try {
-            ScrubVolumeResponse response = run.session()
-                    .volumeServers()
-                    .send("scrub", server, TIMEOUT, stub -> stub.scrubVolume(serverRequest.build()));
-            return ServerScrub.of(server, response);
-        } catch (ServerCallException e) {
-            return ServerScrub.failed(server, String.valueOf(e.getMessage()));
-        }
     }
 }

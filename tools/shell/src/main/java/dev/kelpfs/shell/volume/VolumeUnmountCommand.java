@@ -1,13 +1,14 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.volume.VolumeUnmountRequest;
@@ -48,15 +49,15 @@ public final class VolumeUnmountCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
-        ClusterView cluster = PlannedSteps.cluster(run);
+        ClusterView cluster = run.admin().masters().cluster();
         StorageServer server = ClusterLookup.server(cluster, run.required("node"));
-        ReplicatedVolume volume = ClusterLookup.volume(cluster, run.required("volumeId"));
+        ReplicatedVolume volume = ClusterLookup.volume(cluster, VolumeIdFlags.parse(run.required("volumeId")));
         // Check that the replica exists first, because a server reports success even for a volume that it does not
         // have.
-        ClusterLookup.replica(cluster, volume, run.required("node"));
-        run.session()
-                .volumeServers()
-                .send(
+        ClusterLookup.replica(cluster, volume.id().value(), run.required("node"));
+        run.admin()
+                .servers()
+                .volumeServer(
                         "unmounting volume " + volume.id(),
                         server.address(),
                         MasterRpc.LONG_TIMEOUT,

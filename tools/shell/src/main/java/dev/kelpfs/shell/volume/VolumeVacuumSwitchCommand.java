@@ -1,9 +1,9 @@
 package dev.kelpfs.shell.volume;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.FlagTable;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.master.DisableVacuumRequest;
@@ -52,7 +52,7 @@ public final class VolumeVacuumSwitchCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException {
         run.rejectArguments();
-        MasterRpc masters = run.session().masters();
+        MasterRpc masters = run.admin().masters();
         if (enables) {
             masters.callLeader(
                     "enabling vacuum",

@@ -1,16 +1,17 @@
 package dev.kelpfs.shell.volumeserver;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.ClusterLookup;
+import dev.kelpfs.admin.volume.PlannedSteps;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.plan.MovePlanner;
 import dev.kelpfs.repair.step.PlanRunner;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.volume.ClusterLookup;
-import dev.kelpfs.shell.volume.PlannedSteps;
+import dev.kelpfs.shell.volume.Plans;
 import java.util.List;
 
 /** The {@code volumeServer.evacuate} command. */
@@ -57,12 +58,6 @@ public final class VolumeServerEvacuateCommand implements ShellCommand {
             StorageServer targetServer = ClusterLookup.server(cluster, target);
             return MovePlanner.evacuate(cluster, evacuated, targetServer::equals);
         };
-        PlannedSteps steps = new PlannedSteps(run, 0, run.wantsJson());
-        if (!run.flags().isOn("apply") && !run.flags().isOn("force")) {
-            steps.show(planner.plan(PlannedSteps.cluster(run)));
-            return;
-        }
-        run.requireLock();
-        steps.runAll(planner, new PlanRunner.Limits(1, 1), 0);
+        Plans.run(run, planner, 0, new PlanRunner.Limits(1, 1), 0);
     }
 }

@@ -1,16 +1,15 @@
 package dev.kelpfs.shell.volumeserver;
 
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.StorageServer;
-import dev.kelpfs.shell.client.MasterRpc;
-import dev.kelpfs.shell.client.ServerCallException;
-import dev.kelpfs.shell.command.CommandException;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.volume.ClusterLookup;
-import dev.kelpfs.shell.volume.PlannedSteps;
 import dev.kelpfs.wire.volume.VolumeServerLeaveRequest;
 import java.util.List;
 
@@ -47,7 +46,7 @@ public final class VolumeServerLeaveCommand implements ShellCommand {
     @Override
     public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         run.rejectArguments();
-        ClusterView cluster = PlannedSteps.cluster(run);
+        ClusterView cluster = run.admin().masters().cluster();
         StorageServer server = ClusterLookup.server(cluster, run.required("node"));
         long volumes =
                 cluster.volumes().stream().filter(volume -> volume.isOn(server)).count();
@@ -57,9 +56,9 @@ public final class VolumeServerLeaveCommand implements ShellCommand {
             return;
         }
         run.requireLock();
-        run.session()
-                .volumeServers()
-                .send(
+        run.admin()
+                .servers()
+                .volumeServer(
                         "leave request",
                         server.address(),
                         MasterRpc.SHORT_TIMEOUT,

@@ -2,6 +2,7 @@ package dev.kelpfs.shell.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.admin.ProgressState;
 import dev.kelpfs.core.Ticker;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;

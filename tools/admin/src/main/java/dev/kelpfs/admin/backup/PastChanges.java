@@ -1,0 +1,46 @@
+package dev.kelpfs.admin.backup;
+
+import dev.kelpfs.filerclient.ChangeStream;
+import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.sync.follow.Change;
+import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
+import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
+import java.io.IOException;
+import java.util.Optional;
+
+/** Reads a filer's change log up to the present. */
+final class PastChanges {
+    private PastChanges() {}
+
+    /** Callback for each change. */
+    @FunctionalInterface
+    interface Visitor {
+        void visit(Change change) throws IOException;
+    }
+
+    /**
+     * Visits all changes after a given time, in order.
+     *
+     * @param nanos an earlier value of {@link FilerClient#latestChangeNanos}; 0 if the filer does not report one, in
+     *     which case nothing is visited
+     * @return the change log timestamp up to which the log was read
+     */
+    static long visit(FilerClient filer, long nanos, Visitor visitor) throws IOException {
+        long until = filer.latestChangeNanos();
+        if (nanos == 0 || until <= nanos) return nanos;
+        // Omit the client id, because the filer may not have noticed yet that the previous stream ended.
+        SubscribeMetadataRequest request = SubscribeMetadataRequest.newBuilder()
+                .setClientName("cluster.backup")
+                .setPathPrefix("/")
+                .setSinceNs(nanos)
+                .setUntilNs(until)
+                .build();
+        try (ChangeStream changes = filer.follow(request)) {
+            for (Optional<SubscribeMetadataResponse> next = changes.next(); next.isPresent(); next = changes.next()) {
+                Optional<Change> change = Change.of(next.get());
+                if (change.isPresent()) visitor.visit(change.get());
+            }
+        }
+        return until;
+    }
+}

@@ -1,0 +1,127 @@
+package dev.kelpfs.admin.files;
+
+import com.google.protobuf.ByteString;
+import dev.kelpfs.admin.Admin;
+import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.filerclient.EntryEdits;
+import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.wire.filer.Entry;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * A filer's buckets, which are directories with their settings stored in extended attributes. Source:
+ * docs/protocol/s3.md, Buckets on the filer.
+ */
+public final class Buckets {
+    public static final String CREATOR = "s3-identity-id";
+    public static final String OWNER = "Seaweed-X-Amz-Owner";
+    public static final String VERSIONING = "Seaweed-X-Amz-Versioning";
+    public static final String LOCK = "Seaweed-X-Amz-Object-Lock-Enabled";
+
+    private final FilerClient filer;
+    private final String directory;
+
+    private Buckets(FilerClient filer, String directory) {
+        this.filer = filer;
+        this.directory = directory;
+    }
+
+    public static Buckets of(Admin admin) throws IOException {
+        FilerClient filer = admin.filer().client();
+        return new Buckets(filer, filer.configuration().getDirBuckets());
+    }
+
+    public FilerClient filer() {
+        return filer;
+    }
+
+    /** Returns the parent directory of all buckets. */
+    public String directory() {
+        return directory;
+    }
+
+    public String path(String bucket) {
+        return directory + "/" + bucket;
+    }
+
+    public List<Entry> all() throws IOException {
+        List<Entry> buckets = new ArrayList<>();
+        new EntryWalk(filer).children(directory, "", (_, entry) -> {
+            if (entry.getIsDirectory() && !entry.getName().startsWith(".")) buckets.add(entry);
+        });
+        return buckets;
+    }
+
+    /** Returns an existing bucket. */
+    public Entry required(String name) throws CommandException, IOException {
+        requireValid(name);
+        return required(name, filer.find(path(name)));
+    }
+
+    private static void requireValid(String name) throws CommandException {
+
+        if (name.contains("/") || name.startsWith("."))
+            throw new CommandException("invalid bucket name \"" + name + "\"");
+    }
+
+    private static Entry required(String name, Optional<Entry> found) throws CommandException {
+        return found.filter(Entry::getIsDirectory)
+                .orElseThrow(() -> new CommandException(
+                        "bucket " + name + " not found; run s3.bucket.list to see the available buckets"));
+    }
+
+    /** An update to a bucket's settings. It may run more than once. */
+    @FunctionalInterface
+    public interface Change {
+        void apply(Entry.Builder bucket) throws CommandException;
+    }
+
+    /**
+     * Atomically updates an existing bucket.
+     *
+     * @return the updated bucket
+     */
+    public Entry change(String name, Change change) throws CommandException, IOException {
+        requireValid(name);
+        return new EntryEdits(filer).apply(path(name), entries -> {
+            Entry old = required(name, entries.find(path(name)));
+            Entry.Builder bucket = old.toBuilder();
+            change.apply(bucket);
+            if (!bucket.build().equals(old)) entries.put(path(name), bucket.build());
+            return bucket.build();
+        });
+    }
+
+    public static String text(Entry bucket, String attribute) {
+        return bucket.getExtendedOrDefault(attribute, ByteString.EMPTY).toStringUtf8();
+    }
+
+    /**
+     * Atomically sets a bucket's quota. Removing or disabling it also clears the read-only rule that
+     * {@code s3.bucket.quota.enforce} may have set.
+     *
+     * @param change maps the old quota to the new one, in bytes: 0 for none, negative if it is disabled
+     * @return the new quota
+     */
+    public long changeQuota(String name, LongUnaryOperator change) throws CommandException, IOException {
+        long[] old = new long[1];
+        long quota = change(name, bucket -> {
+                    old[0] = bucket.getQuota();
+                    bucket.setQuota(change.applyAsLong(old[0]));
+                })
+                .getQuota();
+        if (quota <= 0 && quota != old[0]) PathRules.setReadOnly(filer, Map.of(path(name) + "/", false));
+        return quota;
+    }
+
+    /** Returns the change that makes a user, who belongs to the given account, the owner of a bucket. */
+    public static Change ownedBy(String user, String account) {
+        return bucket -> bucket.putExtended(CREATOR, ByteString.copyFromUtf8(user))
+                .putExtended(OWNER, ByteString.copyFromUtf8(account));
+    }
+}
