@@ -152,12 +152,12 @@ public final class InProcessFiles {
         }
     }
 
-    /** Returns whether the file's volume is mounted but has no intact record of it, live or deleted. Reads the record. */
+    /** Returns whether no mounted volume has an intact record of the file, live or deleted. Reads the record. */
     public boolean hasLost(FileId id) throws IOException {
         Optional<Volume> volume = store.volume(id.volume());
-        if (volume.isEmpty()) return false;
+        if (volume.isEmpty()) return true;
         FindResult found = volume.get().findIncludingDeleted(id.key());
-        if (!(found instanceof FindResult.Hit(var needle))) return !(found instanceof FindResult.Unmounted);
+        if (!(found instanceof FindResult.Hit(var needle))) return true;
         try (needle) {
             return !needle.verify().hasCookie(id.cookie());
         } catch (CorruptRecordException e) {

@@ -146,7 +146,7 @@ public final class DataDeletions implements AutoCloseable {
                         before,
                         hasFailures ? Duration.ofNanos(Math.max(0, retryAtNanos - ticker.nanos())) : BACKOFF.initial());
                 // Linger to batch deletions into fewer requests, unless a client may be waiting to recreate a bucket.
-                if (hasFailures || log.droppedCollections().isEmpty()) Thread.sleep(LINGER);
+                if (hasFailures || log.droppedCollections().isEmpty()) ticker.sleep(LINGER);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -195,11 +195,21 @@ public final class SyncingStore implements EntryStore {
 
     private void requireNoSyncFailure() throws IOException {
         IOException failure = syncFailure;
-        if (failure == null) return;
-        throw new IOException(
-                "the metadata store is read-only after a failed sync (" + failure.getMessage()
-                        + "); check its disk, then restart the filer",
-                failure);
+        if (failure != null) throw new IOException(readOnlyMessage(String.valueOf(failure.getMessage())), failure);
+    }
+
+    /** Returns why the store rejects all writes, or empty if it accepts them. Never blocks. */
+    public Optional<String> problem() {
+        if (isReplica) return Optional.empty();
+        return Optional.ofNullable(syncFailure)
+                .map(IOException::getMessage)
+                .or(undo::failure)
+                .map(SyncingStore::readOnlyMessage);
+    }
+
+    static String readOnlyMessage(String failure) {
+        return "the metadata store is read-only after a failed sync (" + failure
+                + "); check its disk, then restart the filer";
     }
 
     @Override

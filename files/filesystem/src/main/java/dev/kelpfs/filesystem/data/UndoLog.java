@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,7 +27,12 @@ import org.slf4j.LoggerFactory;
  * are synced. At startup, {@link #recover} reverts the first write whose chunks were lost and all later ones, which
  * returns the whole store to an earlier state.
  *
- * <p>{@link #add} and {@link #syncData} are thread-safe. All other calls must be serialized with the store's writes.
+ * <p>A failed sync leaves its chunks in doubt for good: they may be readable from the page cache, but no later sync
+ * makes them durable. The writes that reference them are therefore reverted immediately, while the data that they
+ * replaced still exists. The filer's state in memory is then ahead of the store, so all later writes and checkpoints
+ * fail until it is restarted.
+ *
+ * <p>{@link #add}, {@link #syncData} and {@link #failure} are thread-safe. All other calls must be serialized with the store's writes.
  */
 final class UndoLog {
     private static final Logger LOG = LoggerFactory.getLogger(UndoLog.class);
@@ -39,7 +45,7 @@ final class UndoLog {
         /** Makes all chunks of a volume durable. Does nothing if the volume is not mounted. */
         void sync(VolumeId volume) throws IOException;
 
-        /** Returns whether the chunk's volume is mounted but has no intact record of it. */
+        /** Returns whether no mounted volume has an intact record of the chunk. */
         boolean hasLost(FileId chunk) throws IOException;
     }
 
@@ -61,6 +67,11 @@ final class UndoLog {
     private long droppedBytes;
     private long writtenBytes;
 
+    /** The volumes whose sync has failed, with a description of each failure. */
+    private final Map<VolumeId, String> failed = new ConcurrentHashMap<>();
+
+    private boolean hasReverted;
+
     UndoLog(EntryStore store, Optional<? extends Volumes> volumes) {
         this.store = store;
         this.volumes = volumes;
@@ -73,6 +84,7 @@ final class UndoLog {
 
     /** Applies changes together with their undo record, or syncs the data first if they cannot be reverted. */
     void apply(List<StoreChange> changes) throws IOException {
+        requireNoFailure();
         // The chunks stay queued until the write has succeeded, because a retry may reference them.
         List<FileId> chunks = List.copyOf(unlisted);
         if (chunks.isEmpty() && unsynced.isEmpty()) {
@@ -113,25 +125,40 @@ final class UndoLog {
         return new Checkpoint(last, writtenBytes, Set.copyOf(unsynced.keySet()));
     }
 
-    /**
-     * Syncs a checkpoint's volumes. A volume that fails becomes read-only and can never be synced, so it is skipped:
-     * waiting for it would stop the writes to all other disks.
-     */
+    /** Syncs a checkpoint's volumes. A failure is reported by {@link #drop}. */
     void syncData(Checkpoint checkpoint) {
         for (VolumeId volume : checkpoint.volumes()) {
             try {
                 if (volumes.isPresent()) volumes.get().sync(volume);
             } catch (IOException e) {
-                LOG.error(
-                        "failed to sync volume {}, so its most recent files may be unreadable: {}",
-                        volume,
-                        e.getMessage());
+                failed.putIfAbsent(volume, "volume " + volume + ": " + e.getMessage());
             }
         }
     }
 
-    /** Drops the records of a checkpoint whose data is synced. */
+    /** Describes the failed sync that prevents all writes, if there is one. */
+    Optional<String> failure() {
+        return failed.isEmpty() ? Optional.empty() : failed.values().stream().findFirst();
+    }
+
+    private void requireNoFailure() throws IOException {
+        Optional<String> failure = failure();
+        if (failure.isEmpty()) return;
+        if (!hasReverted) {
+            LOG.error("{}", SyncingStore.readOnlyMessage(failure.get()));
+            recover();
+            hasReverted = true;
+        }
+        throw new IOException(SyncingStore.readOnlyMessage(failure.get()));
+    }
+
+    /**
+     * Drops the records of a checkpoint, after {@link #syncData}.
+     *
+     * @throws IOException if any data could not be synced
+     */
     void drop(Checkpoint checkpoint) throws IOException {
+        requireNoFailure();
         if (checkpoint.last() <= dropped) return;
         store.apply(List.of(new StoreChange.Remove(Journal.UNDO, dropped + 1, checkpoint.last())));
         dropped = checkpoint.last();
@@ -144,15 +171,12 @@ final class UndoLog {
         List<JournalRecord> records = new ArrayList<>();
         store.read(Journal.UNDO, 0, records::add);
         if (records.isEmpty()) return;
-        Set<VolumeId> kept = new HashSet<>();
+        Set<VolumeId> synced = new HashSet<>();
         List<UndoRecord> reverted = new ArrayList<>();
         for (JournalRecord stored : records) {
             UndoRecord record = UndoRecord.decode(stored.bytes());
-            if (!reverted.isEmpty() || hasLostAny(record.chunks())) reverted.add(record);
-            else record.chunks().forEach(chunk -> kept.add(chunk.volume()));
+            if (!reverted.isEmpty() || !makeDurable(record.chunks(), synced)) reverted.add(record);
         }
-        // After a process crash, the surviving chunks may still be only in the page cache.
-        syncData(new Checkpoint(0, 0, kept));
         List<StoreChange> changes = new ArrayList<>();
         reverted.reversed().forEach(record -> changes.addAll(record.inverse()));
         changes.add(new StoreChange.Remove(Journal.UNDO, 1, records.getLast().number()));
@@ -166,10 +190,22 @@ final class UndoLog {
         }
     }
 
-    private boolean hasLostAny(List<FileId> chunks) throws IOException {
+    /**
+     * Returns whether all chunks are intact and durable. After a process crash, they may be only in the page cache.
+     *
+     * @param synced the volumes that need no further sync; updated
+     */
+    private boolean makeDurable(List<FileId> chunks, Set<VolumeId> synced) {
+        if (volumes.isEmpty()) return true;
         for (FileId chunk : chunks) {
-            if (volumes.isPresent() && volumes.get().hasLost(chunk)) return true;
+            try {
+                if (failed.containsKey(chunk.volume()) || volumes.get().hasLost(chunk)) return false;
+                if (synced.add(chunk.volume())) volumes.get().sync(chunk.volume());
+            } catch (IOException e) {
+                LOG.error("failed to read or sync chunk {}: {}", chunk, e.getMessage());
+                return false;
+            }
         }
-        return false;
+        return true;
     }
 }

@@ -37,12 +37,14 @@ class SyncingStoreTest {
     private static final FileId SECOND = FileId.parse("2,02637037d6");
 
     private final Set<FileId> lost = new HashSet<>();
+    private final Set<VolumeId> failing = new HashSet<>();
     private final List<VolumeId> synced = new ArrayList<>();
 
     private UndoLog undoLog(EntryStore store) {
         return new UndoLog(store, Optional.of(new UndoLog.Volumes() {
             @Override
-            public void sync(VolumeId volume) {
+            public void sync(VolumeId volume) throws IOException {
+                if (failing.remove(volume)) throw new IOException("injected");
                 synced.add(volume);
             }
 
@@ -107,6 +109,39 @@ class SyncingStoreTest {
         lost.addAll(List.of(FIRST, SECOND));
         undoLog(store).recover();
         assertThat(content(store, FILE)).hasValue("synced");
+    }
+
+    @Test
+    void failedDataSyncRevertsItsWritesAndRejectsLaterOnes() throws IOException {
+        MemoryStore store = new MemoryStore();
+        UndoLog undo = undoLog(store);
+        undo.add(FIRST);
+        undo.apply(List.of(put(FILE, "kept")));
+        undo.add(SECOND);
+        undo.apply(List.of(put(FILE, "in doubt"), new StoreChange.Append(Journal.DELETIONS, 1, KEY)));
+        failing.add(SECOND.volume());
+
+        // The second sync succeeds, as it does in Linux.
+        for (int attempt = 0; attempt < 2; attempt++)
+            assertThatIOException().isThrownBy(undo::flush).withMessageContaining("volume 2: injected");
+        assertThatIOException().isThrownBy(() -> undo.apply(List.of(put(OTHER, "rejected"))));
+        assertThat(content(store, FILE)).hasValue("kept");
+        assertThat(store.find(OTHER)).isEmpty();
+        assertThat(store.lastNumber(Journal.DELETIONS)).isZero();
+    }
+
+    @Test
+    void recoveryRevertsWritesWhoseDataItCannotSync() throws IOException {
+        MemoryStore store = new MemoryStore();
+        UndoLog before = undoLog(store);
+        before.add(FIRST);
+        before.apply(List.of(put(FILE, "in doubt")));
+        failing.add(FIRST.volume());
+
+        UndoLog undo = undoLog(store);
+        undo.recover();
+        undo.apply(List.of(put(OTHER, "accepted")));
+        assertThat(store.find(FILE)).isEmpty();
     }
 
     @Test
