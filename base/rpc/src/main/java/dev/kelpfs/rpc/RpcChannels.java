@@ -10,8 +10,10 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -106,9 +108,13 @@ public final class RpcChannels implements AutoCloseable {
     private static Function<ServerAddress, ManagedChannel> opener(
             RpcRuntime runtime, Optional<SslContext> tls, ClientInterceptor signer) {
         return server -> {
-            NettyChannelBuilder builder = builder(runtime, server).intercept(signer);
+            CompletableFuture<ManagedChannel> channel = new CompletableFuture<>();
+            NettyChannelBuilder builder = builder(runtime, server)
+                    .channelFactory(() -> runtime.newChannel(channel::join), InetSocketAddress.class)
+                    .intercept(signer);
             tls.ifPresentOrElse(builder::sslContext, builder::usePlaintext);
-            return builder.build();
+            channel.complete(builder.build());
+            return channel.join();
         };
     }
 
@@ -120,7 +126,6 @@ public final class RpcChannels implements AutoCloseable {
     private static NettyChannelBuilder builder(RpcRuntime runtime, ServerAddress server) {
         return NettyChannelBuilder.forTarget(target(server.grpc()))
                 .eventLoopGroup(runtime.loops())
-                .channelType(runtime.channelType())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .executor(runtime.handlers())
                 .offloadExecutor(runtime.handlers())

@@ -1,5 +1,6 @@
 package dev.kelpfs.rpc;
 
+import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -16,6 +17,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * The threads for all gRPC in a process: a few event loops for network I/O, and an executor for handlers and callbacks.
@@ -35,6 +38,7 @@ public final class RpcRuntime implements AutoCloseable {
     private final ThreadPoolExecutor heavyHandlers;
 
     private final MessageMemory messages;
+    private final AtomicInteger watchedConnections = new AtomicInteger();
     private boolean isServing;
 
     private RpcRuntime(EventLoopGroup loops, boolean epoll, Executor handlers, long messageBytes) {
@@ -93,8 +97,11 @@ public final class RpcRuntime implements AutoCloseable {
         return epoll ? new EpollServerSocketChannel() : new NioServerSocketChannel();
     }
 
-    Class<? extends Channel> channelType() {
-        return epoll ? EpollSocketChannel.class : NioSocketChannel.class;
+    /** Creates the socket for a connection of the given gRPC channel. */
+    Channel newChannel(Supplier<ManagedChannel> owner) {
+        Channel socket = epoll ? new EpollSocketChannel() : new NioSocketChannel();
+        socket.pipeline().addLast(new MovedPeerWatch(owner, handlers, watchedConnections));
+        return socket;
     }
 
     Executor handlers() {

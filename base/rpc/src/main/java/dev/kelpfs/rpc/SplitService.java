@@ -6,7 +6,9 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A gRPC service whose methods are split by topic across several classes. Each call goes to the class that overrides
@@ -23,11 +25,15 @@ public final class SplitService implements BindableService {
      */
     public SplitService(List<? extends BindableService> parts) {
         List<ServerServiceDefinition> bound = new ArrayList<>();
-        for (BindableService part : parts) bound.add(part.bindService());
+        List<Set<String>> implemented = new ArrayList<>();
+        for (BindableService part : parts) {
+            bound.add(part.bindService());
+            implemented.add(implementedMethods(part.getClass()));
+        }
         ServerServiceDefinition first = bound.get(0);
         ServerServiceDefinition.Builder combined = ServerServiceDefinition.builder(first.getServiceDescriptor());
         for (MethodDescriptor<?, ?> method : first.getServiceDescriptor().getMethods()) {
-            int owner = owner(parts, method);
+            int owner = owner(parts, implemented, method);
             ServerMethodDefinition<?, ?> implementation = bound.get(owner).getMethod(method.getFullMethodName());
             if (implementation == null)
                 throw new IllegalArgumentException(parts.get(owner).getClass() + " belongs to a different service");
@@ -37,10 +43,13 @@ public final class SplitService implements BindableService {
     }
 
     /** Returns the index of the part that implements a method, or 0 if none does. */
-    private static int owner(List<? extends BindableService> parts, MethodDescriptor<?, ?> method) {
+    private static int owner(
+            List<? extends BindableService> parts, List<Set<String>> implemented, MethodDescriptor<?, ?> method) {
+        String rpc = String.valueOf(method.getBareMethodName());
+        String name = Character.toLowerCase(rpc.charAt(0)) + rpc.substring(1);
         int owner = -1;
         for (int i = 0; i < parts.size(); i++) {
-            if (!overrides(parts.get(i).getClass(), String.valueOf(method.getBareMethodName()))) continue;
+            if (!implemented.get(i).contains(name)) continue;
             if (owner >= 0) {
                 throw new IllegalArgumentException(method.getBareMethodName() + " is implemented by both "
                         + parts.get(owner).getClass() + " and " + parts.get(i).getClass() + "; remove one");
@@ -51,15 +60,15 @@ public final class SplitService implements BindableService {
     }
 
     /**
-     * Returns whether a class implements a method. Generated base classes inherit every method from an interface, so
+     * Returns the names of the methods that a class implements. Generated base classes inherit every method from an interface, so
      * any declaration in a class is an implementation.
      */
-    private static boolean overrides(Class<?> part, String rpc) {
-        String name = Character.toLowerCase(rpc.charAt(0)) + rpc.substring(1);
+    private static Set<String> implementedMethods(Class<?> part) {
+        Set<String> names = new HashSet<>();
         for (Method method : part.getMethods()) {
-            if (method.getName().equals(name) && !method.getDeclaringClass().isInterface()) return true;
+            if (!method.getDeclaringClass().isInterface()) names.add(method.getName());
         }
-        return false;
+        return names;
     }
 
     @Override
