@@ -87,6 +87,14 @@ public interface Disk {
     boolean isWritable(Path path);
 
     /**
+     * Returns an ASCII token that a copy of the file does not share: its inode number and, because those are reused, its
+     * creation time. Where that is unknown, the modification time takes its place. Unlike {@link #identity}, it survives a remount. Empty if the disk has no such token.
+     */
+    default Optional<String> fingerprint(Path path) throws IOException {
+        return Optional.empty();
+    }
+
+    /**
      * Creates a directory that only the process's user can read, on systems with file permissions. An existing
      * directory is left unchanged.
      */

@@ -93,6 +93,11 @@ public class ForwardingDisk implements Disk {
     }
 
     @Override
+    public Optional<String> fingerprint(Path path) throws IOException {
+        return delegate.fingerprint(path);
+    }
+
+    @Override
     public void createPrivateDirectory(Path directory) throws IOException {
         delegate.createPrivateDirectory(directory);
     }

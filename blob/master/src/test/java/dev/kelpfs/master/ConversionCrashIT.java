@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.consensus.bootstrap.StoredIdentity;
 import dev.kelpfs.consensus.raft.RaftSettings.ElectionTimeout;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
@@ -90,7 +91,7 @@ class ConversionCrashIT {
             }
         };
         try (ThreeMasters masters = new ThreeMasters(directory, ElectionTimeout.DEFAULT)) {
-            masters.startOn(disk, 0, 0, new int[0]);
+            masters.startOn(disk, Ticker.system(), 0, 0, new int[0]);
             long highest = key(masters);
             masters.start(1, 0, 0, 1);
             RaftAddServerRequest add = RaftAddServerRequest.newBuilder()
@@ -127,7 +128,7 @@ class ConversionCrashIT {
     private static boolean crashesBefore(int step, ThreeMasters masters) {
         CrashingDisk disk = new CrashingDisk(RealDisk.create(), step);
         try {
-            masters.startOn(disk, 0, step, 0, 1, 2);
+            masters.startOn(disk, Ticker.system(), 0, step, 0, 1, 2);
             masters.stop(0);
         } catch (IOException e) {
             assertThat(disk.hasCrashed()).as("crashed as planned: %s", e).isTrue();

@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.consensus.membership.MasterRecovery;
 import dev.kelpfs.consensus.raft.RaftSettings.ElectionTimeout;
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.ForwardingDisk;
+import dev.kelpfs.disk.faulty.DegradingDisk;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.testkit.Await;
+import dev.kelpfs.testkit.FastSleepTicker;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.master.AssignRequest;
@@ -20,14 +21,12 @@ import dev.kelpfs.wire.master.RaftListClusterServersRequest;
 import dev.kelpfs.wire.master.RaftRemoveServerRequest;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,6 +47,8 @@ class MasterDisastersIT {
             String cluster = masters.clusterId(0);
             masters.stop(0);
             copy(masters.directoryOf(0, 0), masters.directoryOf(0, 1));
+            // As with a snapshot, the master cannot tell that this is a copy.
+            Files.delete(masters.stateOf(0, 1).resolve("origin"));
             masters.start(0, 0, ALONE);
             FileId before = assignOnNewServer(masters, "v1");
             masters.stop(0);
@@ -56,6 +57,30 @@ class MasterDisastersIT {
             masters.start(0, 1, ALONE);
             assertSkipped(before, assignOnNewServer(masters, "v2"));
             assertThat(masters.clusterId(0)).isEqualTo(cluster);
+        }
+    }
+
+    @Test
+    void standaloneMasterSkipsIdsOnlyOnACopy(TestDirectory directory) throws Exception {
+        try (ThreeMasters masters = new ThreeMasters(directory)) {
+            masters.start(0, 0, ALONE);
+            copy(masters.directoryOf(0, 0), masters.directoryOf(0, 1));
+            masters.stop(0);
+            masters.start(0, 0, ALONE);
+            FileId before = assignOnNewServer(masters, "v1");
+            assertThat(before.volume().value()).isLessThan(100);
+            masters.stop(0);
+
+            // Restore once over the files of the original, and once elsewhere.
+            copy(masters.directoryOf(0, 1), masters.directoryOf(0, 0));
+            for (int generation = 0; generation < 2; generation++) {
+                masters.start(0, generation, ALONE);
+                assertSkipped(before, assignOnNewServer(masters, "v2"));
+                masters.stop(0);
+            }
+            masters.start(0, 1, ALONE);
+            assertThat(assignOnNewServer(masters, "v3").volume().value())
+                    .isLessThan(2 * MasterRecovery.SKIPPED_VOLUME_IDS);
         }
     }
 
@@ -129,48 +154,41 @@ class MasterDisastersIT {
     }
 
     @Test
-    void leaderWithHangingDiskStepsDown(TestDirectory directory) throws Exception {
-        FreezableDisk disk = new FreezableDisk();
+    void leaderWithFaultyDiskStepsDown(TestDirectory directory) throws Exception {
+        DegradingDisk disk = new DegradingDisk(RealDisk.create());
         try (ThreeMasters masters = new ThreeMasters(directory, ELECTION)) {
-            masters.startOn(disk, 0, 0, 0, 1, 2);
+            masters.startOn(disk, new FastSleepTicker(10), 0, 0, 0, 1, 2);
             masters.start(1, 0);
             masters.start(2, 0);
-            masters.transferLeadership(1, 0);
-            try {
-                disk.isFrozen = true;
-                Await.until("a write hangs", ThreeMasters.LIMIT, () -> disk.isHanging);
-                masters.advanceTicker(0, Duration.ofSeconds(20));
-                awaitStatus(masters, 0, "has been hanging");
-                Await.until("another master leads", ThreeMasters.LIMIT, () -> masters.leader() != 0);
-                assignOnNewServer(masters, "v1");
-            } finally {
-                disk.thawed.countDown();
+            for (DiskFault.Kind kind : List.of(DiskFault.Kind.STALLED, DiskFault.Kind.FAILED)) {
+                masters.transferLeadership(1, 0);
+                try {
+                    disk.degrade(kind);
+                    awaitStatus(masters, 0, "no metadata can be committed");
+                    Await.until("another master leads", ThreeMasters.LIMIT, () -> masters.leader() != 0);
+                    assignOnNewServer(masters, kind.label());
+                } finally {
+                    disk.repair();
+                }
+                awaitMembers(masters, 0, 1, 2);
             }
-            awaitMembers(masters, 0, 1, 2);
         }
     }
 
-    /** A disk on which opening a file for writing can hang. */
-    private static final class FreezableDisk extends ForwardingDisk {
-        final CountDownLatch thawed = new CountDownLatch(1);
-        volatile boolean isFrozen;
-        volatile boolean isHanging;
-
-        FreezableDisk() {
-            super(RealDisk.create());
-        }
-
-        @Override
-        public DiskFile open(Path path, Open how) throws IOException {
-            if (isFrozen && how != Open.READ) {
-                isHanging = true;
+    @Test
+    void standaloneMasterReportsEveryDiskFault(TestDirectory directory) throws Exception {
+        DegradingDisk disk = new DegradingDisk(RealDisk.create());
+        try (ThreeMasters masters = new ThreeMasters(directory)) {
+            masters.startOn(disk, new FastSleepTicker(20), 0, 0, ALONE);
+            for (DiskFault.Kind kind : DiskFault.Kind.values()) {
                 try {
-                    thawed.await();
-                } catch (InterruptedException e) {
-                    throw new InterruptedIOException();
+                    disk.degrade(kind);
+                    awaitStatus(masters, 0, masters.stateOf(0, 0).toString());
+                } finally {
+                    disk.repair();
                 }
+                awaitMembers(masters, 0);
             }
-            return super.open(path, how);
         }
     }
 
@@ -240,7 +258,11 @@ class MasterDisastersIT {
 
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.toList()) Files.copy(file, to.resolve(from.relativize(file)));
+            for (Path file : files.toList()) {
+                Path target = to.resolve(from.relativize(file));
+                if (Files.isDirectory(file)) Files.createDirectories(target);
+                else Files.write(target, Files.readAllBytes(file));
+            }
         }
     }
 }

@@ -66,8 +66,6 @@ final class ThreeMasters implements AutoCloseable {
     /** Wall clock skew of each master in seconds; positive means ahead. */
     private final AtomicLongArray clockSkewSeconds = new AtomicLongArray(3);
 
-    private final AtomicLongArray tickerOffsetNanos = new AtomicLongArray(3);
-
     ThreeMasters(TestDirectory directory) {
         this(directory, LONG_TIMEOUT);
     }
@@ -96,11 +94,11 @@ final class ThreeMasters implements AutoCloseable {
 
     /** Starts a master with the given peers; an empty list starts a standalone master. */
     void start(int index, int generation, int... peers) throws IOException {
-        startOn(RealDisk.create(), index, generation, peers);
+        startOn(RealDisk.create(), ticker, index, generation, peers);
     }
 
-    /** Starts a master on the given disk. */
-    void startOn(Disk disk, int index, int generation, int... peers) throws IOException {
+    /** Starts a master on the given disk and ticker. */
+    void startOn(Disk disk, Ticker masterTicker, int index, int generation, int... peers) throws IOException {
         Listeners listeners =
                 new Listeners(HOST, ports.get(index).http(), ports.get(index).grpc(), HOST, OptionalInt.empty());
         MasterConfig config = MasterConfig.defaults(HOST, directoryOf(index, generation))
@@ -117,7 +115,7 @@ final class ThreeMasters implements AutoCloseable {
                         config,
                         new ServerEnvironment(
                                 clock,
-                                () -> ticker.nanos() + tickerOffsetNanos.get(index),
+                                masterTicker,
                                 new SecureRandom(),
                                 disk,
                                 http,
@@ -134,11 +132,6 @@ final class ThreeMasters implements AutoCloseable {
     /** Sets the skew of a master's wall clock. */
     void setClockSkew(int index, Duration skew) {
         clockSkewSeconds.set(index, skew.toSeconds());
-    }
-
-    /** Makes time pass for one master. */
-    void advanceTicker(int index, Duration time) {
-        tickerOffsetNanos.addAndGet(index, time.toNanos());
     }
 
     /** Gives a stopped master another address, keeping its state. */

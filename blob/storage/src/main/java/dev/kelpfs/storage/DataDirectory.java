@@ -8,6 +8,7 @@ import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.DiskSpace;
+import dev.kelpfs.disk.probe.DiskProbe;
 import dev.kelpfs.storage.ec.EcDirectory;
 import dev.kelpfs.storage.files.IncomingFiles;
 import dev.kelpfs.storage.files.VolumeFiles;
@@ -245,6 +246,7 @@ final class DataDirectory {
                 disk,
                 diskId,
                 Stream.of(options.path(), indexDirectory).distinct().toList(),
+                DiskProbe.Policy.VOLUMES,
                 fault -> {
                     synchronized (volumes) {
                         probed = fault;

@@ -6,6 +6,7 @@ import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.LockHeldException;
+import dev.kelpfs.disk.probe.DiskProbe;
 import dev.kelpfs.storage.ec.EcEnvironment;
 import dev.kelpfs.storage.ec.EcShardReport;
 import dev.kelpfs.storage.ec.EcStore;
@@ -144,6 +145,11 @@ public final class Store implements AutoCloseable {
     /** Returns the volume with this id, if it is mounted. */
     public Optional<Volume> volume(VolumeId id) {
         return Optional.ofNullable(serving.get(id));
+    }
+
+    /** Creates a probe for each data directory, whose faults appear in the store's report. Close them before the store. */
+    public List<DiskProbe> newProbes() {
+        return directories.stream().map(DataDirectory::newProbe).toList();
     }
 
     List<DataDirectory> directories() {

@@ -20,6 +20,7 @@ import dev.kelpfs.disk.faulty.FaultPlan;
 import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
 import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.memory.MemoryDisk;
+import dev.kelpfs.disk.probe.DiskProbe;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.volume.AppendResult;
 import dev.kelpfs.storage.volume.Durability;
@@ -60,7 +61,7 @@ class DiskProbeTest {
         memory.createDirectories(DATA);
         store = open(new FaultyDisk(memory, call -> plan.decide(call)));
         volume = ((AllocateResult.Allocated) store.allocate(newVolume(1))).volume();
-        probe = store.directories().getFirst().newProbe();
+        probe = store.newProbes().getFirst();
         probe.open();
     }
 
@@ -147,7 +148,7 @@ class DiskProbeTest {
         Thread writer = Thread.ofPlatform().start(probe::write);
         try {
             blocked.join();
-            for (int i = 0; i <= DiskProbe.STALL_SECONDS; i++) {
+            for (int i = 0; i <= DiskProbe.Policy.VOLUMES.stallSeconds(); i++) {
                 assertThat(fault()).isEmpty();
                 probe.countSecond();
             }

@@ -1,6 +1,7 @@
 package dev.kelpfs.volume;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.disk.probe.DiskWatchdog;
 import dev.kelpfs.http.HttpServer;
 import dev.kelpfs.http.HttpServerOptions;
 import dev.kelpfs.http.HttpTimeouts;
@@ -13,7 +14,6 @@ import dev.kelpfs.serving.AccessControl;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.storage.DataDirectoryOptions;
-import dev.kelpfs.storage.DiskWatchdog;
 import dev.kelpfs.storage.MinFreeSpace;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.StoreEnvironment;
@@ -129,7 +129,7 @@ final class VolumeServerParts {
                 new RecordHealing(store, corruptRecords, locations, master::self, server.channels(), scrubs).start());
         master.onAccepted(ecVolumes::reconnected);
         store.onSpaceChange(master::volumesChanged);
-        server.addComponent(DiskWatchdog.start(store, environment.ticker()));
+        server.addComponent(DiskWatchdog.start(store.newProbes(), environment.ticker()));
     }
 
     /** Creates the remaining components, binds the ports and starts the heartbeat. */

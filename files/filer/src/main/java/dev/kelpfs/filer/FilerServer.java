@@ -59,6 +59,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Starts filers. */
 public final class FilerServer {
@@ -217,7 +218,9 @@ public final class FilerServer {
                 connections,
                 environment.tls().outgoing(),
                 new UnresponsiveServers(environment.ticker())));
-        ClusterReadiness readiness = new ClusterReadiness(members, server.channels(), environment.ticker());
+        ClusterReadiness cluster = new ClusterReadiness(members, server.channels(), environment.ticker());
+        Supplier<Optional<String>> readiness = () ->
+                store.problem().or(() -> group.flatMap(FilerGroup::diskProblem)).or(cluster);
         FilerRoutes.Parts parts = new FilerRoutes.Parts(
                 readiness,
                 namespace,

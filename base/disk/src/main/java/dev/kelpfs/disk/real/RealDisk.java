@@ -24,6 +24,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -196,6 +197,13 @@ public final class RealDisk implements Disk {
     @Override
     public boolean isWritable(Path path) {
         return Files.isWritable(path);
+    }
+
+    @Override
+    public Optional<String> fingerprint(Path path) throws IOException {
+        if (!path.getFileSystem().supportedFileAttributeViews().contains("unix")) return Optional.empty();
+        Map<String, Object> file = Files.readAttributes(path, "unix:ino,creationTime");
+        return Optional.of(file.get("ino") + " " + file.get("creationTime"));
     }
 
     @Override

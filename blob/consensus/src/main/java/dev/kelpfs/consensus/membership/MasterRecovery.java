@@ -26,6 +26,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes a stopped master's state, which may be out of date, the state of the cluster: the master becomes the only
@@ -40,6 +42,11 @@ import java.util.stream.Stream;
 public record MasterRecovery(Path directory, Disk disk, Ticker ticker, RandomGenerator random, RpcChannels channels) {
     /** The default number of volume ids to skip. */
     public static final int SKIPPED_VOLUME_IDS = 100_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(MasterRecovery.class);
+
+    /** Keeps a file system on which every start looks like a copy from using up the 32-bit volume ids. */
+    private static final long MAX_AUTOMATIC_VOLUME_ID = 1L << 30;
 
     private static final long SKIPPED_KEYS = 1L << 40;
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
@@ -113,11 +120,28 @@ public record MasterRecovery(Path directory, Disk disk, Ticker ticker, RandomGen
         LocalLog log = LocalLog.open(disk, directory, lock);
         try {
             for (MasterCommand command : commands) CommitWaiter.commit(log, command, FAILURE);
-            CommitWaiter.commit(log, StateCommands.reserveKeys(SKIPPED_KEYS, 0), FAILURE);
-            CommitWaiter.commit(log, StateCommands.reserveVolumeIds(volumeIds, 0), FAILURE);
-            return log.read(state -> new Result(state.clusterId(), state.highestVolumeId()));
+            Result result = skipIds(log, volumeIds);
+            CopyMarker.renew(disk, directory);
+            return result;
         } finally {
             log.closeKeepingLock();
         }
+    }
+
+    private static Result skipIds(LocalLog log, int volumeIds) throws IOException {
+        CommitWaiter.commit(log, StateCommands.reserveKeys(SKIPPED_KEYS, 0), FAILURE);
+        CommitWaiter.commit(log, StateCommands.reserveVolumeIds(volumeIds, 0), FAILURE);
+        return log.read(state -> new Result(state.clusterId(), state.highestVolumeId()));
+    }
+
+    /** Skips ids if a standalone master starts on a copy of its directory, which may be out of date. */
+    static void skipIdsIfCopied(LocalLog log, Disk disk, Path directory) throws IOException {
+        if (CopyMarker.isCopy(disk, directory) && log.read(MasterState::highestVolumeId) < MAX_AUTOMATIC_VOLUME_ID) {
+            LOG.warn(
+                    "{} is a copy and may be out of date; new volumes get ids above {}, so that none is assigned twice",
+                    directory,
+                    skipIds(log, SKIPPED_VOLUME_IDS).highestVolumeId());
+        }
+        CopyMarker.renew(disk, directory);
     }
 }

@@ -22,6 +22,7 @@ import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskLock;
+import dev.kelpfs.disk.probe.MetadataDiskWatch;
 import dev.kelpfs.wire.kelp.Introduction;
 import dev.kelpfs.wire.kelp.JoinResponse;
 import dev.kelpfs.wire.kelp.MasterSnapshot;
@@ -62,7 +63,7 @@ final class RaftQuorum implements MasterQuorum {
             Thread.ofVirtual().name("kelp-master-search").unstarted(this::runDiscovery);
     private final AutomaticAdmission admission;
     private final MemberRoutes routes = new MemberRoutes();
-    private final StateDiskWatch diskWatch;
+    private final MetadataDiskWatch diskWatch;
 
     /**
      * This master's identity. After the discovery thread has started, it is the only writer of this field and the
@@ -89,8 +90,11 @@ final class RaftQuorum implements MasterQuorum {
         this.identity = StoredIdentity.open(setting.disk(), setting.directory(), setting.random());
         this.discovery = newDiscovery();
         this.admission = new AutomaticAdmission(setting.peers());
-        this.diskWatch = new StateDiskWatch(
-                setting, isStalled -> routes.setIsolated(isStalled && members().size() > 1));
+        this.diskWatch = new MetadataDiskWatch(setting.disk(), setting.directory(), _ -> onDiskChange());
+    }
+
+    private void onDiskChange() {
+        routes.setIsolated(diskWatch.isUnwritable() && members().size() > 1);
     }
 
     private ClusterDiscovery newDiscovery() throws IOException {
@@ -212,7 +216,7 @@ final class RaftQuorum implements MasterQuorum {
     @Override
     public void start() {
         discoveryThread.start();
-        diskWatch.start();
+        diskWatch.start(setting.ticker());
     }
 
     private void runDiscovery() {
@@ -425,8 +429,8 @@ final class RaftQuorum implements MasterQuorum {
     @Override
     public String waitReason() {
         if (!failure.isEmpty()) return failure;
-        String diskProblem = diskWatch.problem();
-        if (!diskProblem.isEmpty()) return diskProblem;
+        Optional<String> diskProblem = diskWatch.problem();
+        if (diskProblem.isPresent()) return diskProblem.get();
         RaftLog opened = raft;
         if (opened != null && leader().isEmpty() && opened.members().contains(self()))
             return BootstrapDecision.noLeader(

@@ -15,6 +15,7 @@ import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.DiskLock;
+import dev.kelpfs.disk.probe.MetadataDiskWatch;
 import dev.kelpfs.wire.kelp.Introduction;
 import dev.kelpfs.wire.kelp.JoinResponse;
 import io.grpc.BindableService;
@@ -41,6 +42,7 @@ final class StandaloneQuorum implements MasterQuorum {
     private final boolean founded;
     private final boolean tailTruncated;
     private final AtomicBoolean started = new AtomicBoolean();
+    private final MetadataDiskWatch diskWatch;
 
     @GuardedBy("this")
     private LocalLog localLog;
@@ -52,6 +54,7 @@ final class StandaloneQuorum implements MasterQuorum {
         this.localLog = localLog;
         this.founded = founded;
         this.tailTruncated = localLog.tailTruncated();
+        this.diskWatch = new MetadataDiskWatch(setting.disk(), setting.directory(), _ -> {});
         log.setLog(localLog);
     }
 
@@ -73,6 +76,7 @@ final class StandaloneQuorum implements MasterQuorum {
         Path parent = Objects.requireNonNull(setting.directory().getParent());
         LocalLog log = openLog(setting);
         try {
+            MasterRecovery.skipIdsIfCopied(log, setting.disk(), setting.directory());
             return new StandaloneQuorum(
                     setting, log, ClusterBootstrap.createIfAbsent(log, setting.disk(), parent, setting.random()));
         } catch (IOException | RuntimeException e) {
@@ -101,6 +105,7 @@ final class StandaloneQuorum implements MasterQuorum {
         try {
             RaftQuorum quorum = RaftQuorum.open(setting, lock, log, raftService);
             raftQuorum = quorum;
+            diskWatch.close();
             quorum.start();
             return quorum;
         } catch (IOException | RuntimeException e) {
@@ -125,7 +130,9 @@ final class StandaloneQuorum implements MasterQuorum {
     }
 
     @Override
-    public void start() {}
+    public void start() {
+        diskWatch.start(setting.ticker());
+    }
 
     @Override
     public Inheritance inherit() throws IOException {
@@ -247,7 +254,7 @@ final class StandaloneQuorum implements MasterQuorum {
     @Override
     public String waitReason() {
         RaftQuorum raft = raftQuorum;
-        return raft != null ? raft.waitReason() : "";
+        return raft != null ? raft.waitReason() : diskWatch.problem().orElse("");
     }
 
     @Override
@@ -269,8 +276,14 @@ final class StandaloneQuorum implements MasterQuorum {
 
     @Override
     public synchronized void close() throws IOException {
+        diskWatch.close();
         RaftQuorum raft = raftQuorum;
-        if (raft != null) raft.close();
-        else localLog.close();
+        if (raft != null) {
+            raft.close();
+            return;
+        }
+        try (LocalLog _ = localLog) {
+            if (diskWatch.problem().isEmpty()) CopyMarker.renew(setting.disk(), setting.directory());
+        }
     }
 }

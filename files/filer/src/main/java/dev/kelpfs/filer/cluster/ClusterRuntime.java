@@ -46,9 +46,14 @@ public final class ClusterRuntime implements AutoCloseable {
 
     /** Creates an environment that uses the given disk instead of the shared one. */
     public ServerEnvironment environment(Disk serverDisk) {
+        return environment(serverDisk, Ticker.system());
+    }
+
+    /** Creates an environment that uses the given disk and ticker instead of the shared ones. */
+    public ServerEnvironment environment(Disk serverDisk, Ticker ticker) {
         return new ServerEnvironment(
                 clock,
-                Ticker.system(),
+                ticker,
                 random,
                 serverDisk,
                 http,

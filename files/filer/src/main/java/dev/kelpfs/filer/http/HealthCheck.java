@@ -22,13 +22,12 @@ final class HealthCheck {
     /**
      * Handles a readiness check.
      *
-     * @param problem supplies the reason why the filer cannot serve any file data, or empty if it is ready
+     * @param problem supplies the reason why the filer cannot serve, or empty if it is ready
      */
     Response ready(Request request, Supplier<Optional<String>> problem) {
-        Response healthy = respond(request);
         Optional<String> reason = problem.get();
         if (reason.isPresent()) throw new HttpException(503, reason.get());
-        return healthy;
+        return respond(request);
     }
 
     Response respond(Request request) {

@@ -7,9 +7,11 @@ import dev.kelpfs.consensus.raft.MemberId;
 import dev.kelpfs.consensus.raft.MemberRoutes;
 import dev.kelpfs.consensus.raft.RaftSettings;
 import dev.kelpfs.consensus.raft.ReplicatedLog;
+import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.disk.probe.MetadataDiskWatch;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.Namespace;
@@ -91,6 +93,8 @@ public final class FilerGroup implements AutoCloseable {
     private final MembershipFile file;
     private final GroupRecords records;
     private final OtherFilers filers;
+    private final MemberRoutes routes = new MemberRoutes();
+    private final MetadataDiskWatch diskWatch;
     private final CompletableFuture<Void> placed = new CompletableFuture<>();
 
     /** The membership found at startup. */
@@ -119,6 +123,21 @@ public final class FilerGroup implements AutoCloseable {
         this.file = MembershipFile.beside(parts.directory, parts.raft.disk());
         this.records = new GroupRecords(parts.masters, parts.group);
         this.filers = new OtherFilers(parts.masters, parts.raft.channels(), parts.group);
+        this.diskWatch = new MetadataDiskWatch(parts.raft.disk(), parts.directory, this::onDiskChange);
+    }
+
+    /** Gives up leadership when the disk has a fault. A regular handover needs a disk that still takes writes. */
+    private void onDiskChange(Optional<DiskFault> fault) {
+        GroupMember current = member;
+        boolean hasPeers = current != null && current.members().voters().size() > 1;
+        routes.setIsolated(hasPeers && diskWatch.isUnwritable());
+        if (hasPeers && fault.isPresent() && !diskWatch.isUnwritable())
+            Thread.ofVirtual().name("kelp-filer-handover").start(this::handOver);
+    }
+
+    /** Returns the fault of the store's disk and its remedy, or empty if the disk is healthy. Never blocks. */
+    public Optional<String> diskProblem() {
+        return diskWatch.problem();
     }
 
     /**
@@ -181,6 +200,7 @@ public final class FilerGroup implements AutoCloseable {
             if (member == null && !isEmpty()) log.resume();
         }
         task.start();
+        diskWatch.start(ticker);
     }
 
     /** Returns a future that completes once the signature of the store is final. */
@@ -395,7 +415,6 @@ public final class FilerGroup implements AutoCloseable {
 
     private GroupMember openLog(FilerMembership membership, Replica replica) throws IOException {
         MemberId self = MemberId.of(membership.getMember());
-        MemberRoutes routes = new MemberRoutes();
         routes.learn(new MemberId(started().self, self.incarnation()));
         RaftSettings settings = new RaftSettings(
                 file.log(),
@@ -449,12 +468,13 @@ public final class FilerGroup implements AutoCloseable {
     /** Returns the group as this filer sees it. */
     public FilerGroupStatus status() {
         GroupMember current = member;
-        return current != null
-                ? current.status().build()
+        FilerGroupStatus.Builder status = current != null
+                ? current.status()
                 : FilerGroupStatus.newBuilder()
                         .setStore(log.signature())
-                        .setProblem(log.suspension().orElse(""))
-                        .build();
+                        .setProblem(log.suspension().orElse(""));
+        diskProblem().ifPresent(status::setProblem);
+        return status.build();
     }
 
     /**
@@ -482,6 +502,7 @@ public final class FilerGroup implements AutoCloseable {
         synchronized (this) {
             isClosed = true;
         }
+        diskWatch.close();
         Started running = started;
         if (running != null) running.task.close();
         GroupMember current = member;

@@ -24,6 +24,7 @@ import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filer.cluster.StartContext;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.testkit.Await;
+import dev.kelpfs.testkit.FastSleepTicker;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -31,7 +32,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,17 +49,7 @@ class DiskFaultsIT {
     private static final Placement PLACEMENT = Placement.DEFAULT.inCollection("c");
 
     /** Runs the server's periodic checks five times as often. */
-    private static final Ticker IMPATIENT = new Ticker() {
-        @Override
-        public long nanos() {
-            return Ticker.system().nanos();
-        }
-
-        @Override
-        public void sleep(Duration time) throws InterruptedException {
-            Ticker.system().sleep(time.dividedBy(5));
-        }
-    };
+    private static final Ticker IMPATIENT = new FastSleepTicker(5);
 
     private final MemoryDisk memory = new MemoryDisk(InstantSource.system(), 4 << 20);
     private final CompletableFuture<Void> thawed = new CompletableFuture<>();

@@ -1,4 +1,4 @@
-package dev.kelpfs.storage;
+package dev.kelpfs.disk.probe;
 
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Probes every data directory of a store once a second, and records faults in the store's report. Each directory has a
- * dedicated platform thread, and one more thread watches those, so that no stuck disk can delay the verdict.
+ * Runs disk probes once a second. Each probe has a dedicated platform thread, and one more thread watches those, so that no stuck disk can delay the verdict.
  *
  * <p>Source: docs/disk-faults.md, Detection.
  */
@@ -20,13 +19,11 @@ public final class DiskWatchdog implements AutoCloseable {
 
     private DiskWatchdog() {}
 
-    /** Starts probing. Close the watchdog before the store. */
-    public static DiskWatchdog start(Store store, Ticker ticker) {
+    /** Starts probing. Closing the watchdog closes the probes. */
+    public static DiskWatchdog start(List<DiskProbe> probes, Ticker ticker) {
         DiskWatchdog watchdog = new DiskWatchdog();
         ThreadFactory threads =
                 Thread.ofPlatform().name("kelp-disk-probe-", 0).daemon().factory();
-        List<DiskProbe> probes =
-                store.directories().stream().map(DataDirectory::newProbe).toList();
         for (DiskProbe probe : probes) {
             probe.open();
             ThreadFactory closing = work -> threads.newThread(() -> {

@@ -1,4 +1,4 @@
-package dev.kelpfs.storage;
+package dev.kelpfs.disk.probe;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.DiskFault;
@@ -15,26 +15,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds out whether a data directory can be written to, by overwriting and syncing one byte. The probe file is unlinked
+ * Finds out whether a directory can be written to, by overwriting and syncing one byte. The probe file is unlinked
  * as soon as it is open, so it never shows in the directory. One thread calls {@link #write}, which may block forever,
  * and another calls {@link #countSecond}, which never does.
  */
-final class DiskProbe {
+public final class DiskProbe {
     private static final Logger LOG = LoggerFactory.getLogger(DiskProbe.class);
 
-    /** Counted rather than measured, so that a pause of the whole process is not blamed on the disk. */
-    static final int STALL_SECONDS = 5;
-
     /** The number of consecutive failed probes that take the disk out of service. */
-    static final int MAX_FAILURES = 3;
+    public static final int MAX_FAILURES = 3;
+
+    /**
+     * What counts as a fault.
+     *
+     * @param stallSeconds how long a write may take; counted rather than measured, so that a pause of the whole process
+     *     is not blamed on the disk
+     * @param minFreeBytes the disk is full below this; 0 if the caller tracks free space itself
+     * @param message describes a fault and its remedy for the log
+     */
+    public record Policy(int stallSeconds, long minFreeBytes, Function<DiskFault, String> message) {
+        /** The policy for a volume server's directories. */
+        public static final Policy VOLUMES = new Policy(5, 0, DiskFault::toString);
+    }
 
     private final Disk disk;
     private final String fileName;
     private final List<Path> directories;
+    private final Policy policy;
     private final Consumer<Optional<DiskFault>> listener;
 
     /** The open probe files. Confined to the writing thread. */
@@ -60,15 +72,17 @@ final class DiskProbe {
      * @param directories the data directory, and the index directory if it is another one
      * @param listener receives each change of the fault, in order; must not block
      */
-    DiskProbe(Disk disk, int diskId, List<Path> directories, Consumer<Optional<DiskFault>> listener) {
+    public DiskProbe(
+            Disk disk, int diskId, List<Path> directories, Policy policy, Consumer<Optional<DiskFault>> listener) {
         this.disk = disk;
         this.fileName = ".kelp-probe-" + diskId;
         this.directories = directories;
+        this.policy = policy;
         this.listener = listener;
     }
 
     /** Opens the probe files now, while nothing else reads the directories. A failure is left to {@link #write}. */
-    void open() {
+    public void open() {
         for (Path directory : directories) {
             try {
                 file(directory);
@@ -79,10 +93,14 @@ final class DiskProbe {
     }
 
     /** Probes each directory once. */
-    void write() {
+    public void write() {
+        Optional<DiskFault> full = Optional.empty();
         for (Path directory : directories) {
             begin(directory);
             try {
+                if (policy.minFreeBytes() > 0 && disk.space(directory).freeBytes() < policy.minFreeBytes())
+                    full = Optional.of(
+                            new DiskFault(DiskFault.Kind.FULL, "the disk of " + directory + " is out of space"));
                 DiskFile file = file(directory);
                 file.write(ByteBuffer.allocate(1), 0);
                 file.sync();
@@ -93,7 +111,7 @@ final class DiskProbe {
                 return;
             }
         }
-        succeeded();
+        succeeded(full);
     }
 
     private DiskFile file(Path directory) throws IOException {
@@ -111,10 +129,10 @@ final class DiskProbe {
         secondsWriting = 0;
     }
 
-    private synchronized void succeeded() {
+    private synchronized void succeeded(Optional<DiskFault> full) {
         writing = Optional.empty();
         failures = 0;
-        set(Optional.empty());
+        set(full);
     }
 
     private synchronized void failed(Path directory, IOException failure) {
@@ -125,24 +143,24 @@ final class DiskProbe {
     }
 
     /** Records that another second has passed. */
-    synchronized void countSecond() {
-        if (writing.isEmpty() || fault.isPresent() || ++secondsWriting <= STALL_SECONDS) return;
+    public synchronized void countSecond() {
+        if (writing.isEmpty() || ++secondsWriting <= policy.stallSeconds() || failures == MAX_FAILURES) return;
         set(Optional.of(new DiskFault(
                 DiskFault.Kind.STALLED,
-                "a write to " + writing.get() + " has not finished in " + STALL_SECONDS + " s")));
+                "a write to " + writing.get() + " has not finished in " + policy.stallSeconds() + " s")));
     }
 
     @GuardedBy("this")
     private void set(Optional<DiskFault> now) {
         if (now.equals(fault)) return;
         fault = now;
-        if (now.isPresent()) LOG.error("disk fault: {}", now.get());
+        if (now.isPresent()) LOG.error("disk fault: {}", policy.message().apply(now.get()));
         else LOG.info("writes to {} work again", directories.getFirst());
         listener.accept(now);
     }
 
     /** Closes the probe files. Must not run concurrently with {@link #write}. */
-    void close() {
+    public void close() {
         for (DiskFile file : files.values()) {
             try {
                 file.close();
