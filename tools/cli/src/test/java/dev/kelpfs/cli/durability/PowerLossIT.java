@@ -1,7 +1,10 @@
 package dev.kelpfs.cli.durability;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.kelpfs.cli.durability.Stack.Layout;
 import dev.kelpfs.core.Durability;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.faulty.PowerLossChoices;
 import dev.kelpfs.disk.memory.MemoryDisk;
@@ -11,6 +14,7 @@ import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.sftp.SftpConfig;
 import dev.kelpfs.sftp.SftpServer;
 import dev.kelpfs.testkit.Await;
+import dev.kelpfs.testkit.FastSleepTicker;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.SeededRounds;
 import java.io.IOException;
@@ -40,7 +44,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Cuts the power of gateways, filer, volume servers and master together. Source: docs/filer.md, Durability. */
 class PowerLossIT {
-    private static final int ROUNDS = 4;
+    private static final int ROUNDS = 2;
+    /** Restarting from a crash is cheaper than running the clients, so each round captures several crashes. */
+    private static final int CRASHES_PER_ROUND = 10;
+
     private static final int CLIENTS = 3;
     private static final int CHANGES_PER_CLIENT = 8;
     /** Roughly the number of disk calls that the clients of one round cause. */
@@ -60,6 +67,9 @@ class PowerLossIT {
         }
     };
 
+    /** Makes the filer's background syncs and deletions happen during a round, which takes less than a second. */
+    private static final Ticker FAST = new FastSleepTicker(25);
+
     @AfterAll
     static void stop() {
         RUNTIME.close();
@@ -76,21 +86,29 @@ class PowerLossIT {
         Layout layout = random.nextBoolean()
                 ? Layout.ONE_PROCESS
                 : new Layout(random.nextBoolean(), random.nextBoolean(), random.nextInt(1, 3), random.nextBoolean());
-        try (PowerLossRun run = new PowerLossRun(RUNTIME, layout, durability);
+        try (PowerLossRun run = new PowerLossRun(RUNTIME, layout, durability, FAST);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             run.put(Protocol.S3, "first", content(random));
-            PowerLossChoices losses = PowerLossChoices.random(random.split());
-            Runnable crash = random.nextInt(8) == 0
-                    ? run::killProcesses
-                    : () -> run.losePower(disk -> disk.afterPowerLoss(losses));
-            run.afterCalls(random.nextInt(DISK_CALLS), crash);
+            for (int i = 1; i < CRASHES_PER_ROUND; i++)
+                run.afterCalls(random.nextInt(DISK_CALLS), crash(run, random.split()));
             List<Callable<Void>> clients = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) clients.add(client(run, "client" + i, random.split()));
             for (Future<Void> client : threads.invokeAll(clients)) client.get();
-            if (random.nextInt(16) == 0) run.stack().awaitDeletions();
-            run.losePower(disk -> metadataSurvives(disk, losses));
+            run.runScheduled();
+            if (random.nextInt(4) == 0) run.stack().awaitDeletions();
+            crash(run, random.split()).run();
             run.verify();
         }
+    }
+
+    private static Runnable crash(PowerLossRun run, SplittableRandom random) {
+        PowerLossChoices losses = PowerLossChoices.random(random.split());
+        return switch (random.nextInt(10)) {
+            case 0 -> run::killProcesses;
+            case 1, 2, 3 -> () -> run.losePower(disk -> metadataSurvives(disk, losses));
+            case 4 -> () -> run.losePower(disk -> writtenBack(disk, "/data0", losses));
+            default -> () -> run.losePower(disk -> disk.afterPowerLoss(losses));
+        };
     }
 
     private static Callable<Void> client(PowerLossRun run, String name, SplittableRandom random) {
@@ -115,7 +133,7 @@ class PowerLossIT {
     void everyProtocolIsDurableWhenItAcknowledges() throws Exception {
         SplittableRandom random = Seed.announced("PowerLossIT protocols").random();
         for (Layout layout : List.of(Layout.ONE_PROCESS, Layout.SEPARATE_PROCESSES)) {
-            try (PowerLossRun run = new PowerLossRun(RUNTIME, layout, Durability.DURABLE)) {
+            try (PowerLossRun run = new PowerLossRun(RUNTIME, layout, Durability.DURABLE, Ticker.system())) {
                 for (Protocol protocol : List.of(Protocol.S3, Protocol.S3_MULTIPART, Protocol.WEBDAV, Protocol.FILER)) {
                     run.put(protocol, protocol.name(), content(random));
                     run.losePower(disk -> disk.afterPowerLoss(NOTHING_SURVIVES));
@@ -156,7 +174,7 @@ class PowerLossIT {
     void relaxedOverwriteIsReadableIfOnlyItsMetadataSurvives() throws Exception {
         SplittableRandom random = Seed.announced("PowerLossIT overwrite").random();
         for (Layout layout : List.of(Layout.ONE_PROCESS, new Layout(true, true, 1, true), Layout.SEPARATE_PROCESSES)) {
-            try (PowerLossRun run = new PowerLossRun(RUNTIME, layout, Durability.RELAXED)) {
+            try (PowerLossRun run = new PowerLossRun(RUNTIME, layout, Durability.RELAXED, Ticker.system())) {
                 run.put(Protocol.FILER_WITH_FSYNC, "key", content(random));
                 run.put(Protocol.S3, "key", content(random));
                 run.losePower(disk -> metadataSurvives(disk, NOTHING_SURVIVES));
@@ -168,6 +186,22 @@ class PowerLossIT {
                 }
                 run.verify();
             }
+        }
+    }
+
+    @Test
+    void relaxedOverwriteIsRevertedIfItsDataCannotBeSynced() throws Exception {
+        SplittableRandom random = Seed.announced("PowerLossIT failed sync").random();
+        try (PowerLossRun run = new PowerLossRun(RUNTIME, Layout.ONE_PROCESS, Durability.RELAXED, Ticker.system())) {
+            run.put(Protocol.FILER_WITH_FSYNC, "key", content(random));
+            run.failSyncs("/data0");
+            run.put(Protocol.S3, "key", content(random));
+            run.stack().awaitDeletions();
+            assertThat(Protocol.send(run.stack().filer(), "GET", "/readyz", Protocol.NO_BODY)
+                            .text())
+                    .contains("read-only after a failed sync");
+            run.losePower(disk -> metadataSurvives(disk, NOTHING_SURVIVES));
+            run.verify();
         }
     }
 

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.Ticker;
+import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.faulty.Fault;
 import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
 import dev.kelpfs.disk.faulty.FaultyDisk;
@@ -14,11 +16,14 @@ import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.exchanges.RawHttpClient.RawResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
@@ -42,15 +47,19 @@ final class PowerLossRun implements AutoCloseable {
     private final ClusterRuntime runtime;
     private final Durability durability;
     private final FaultyDisk disk = new FaultyDisk(new MemoryDisk(), this::onCall);
-    private final Map<Integer, Runnable> scheduled = new ConcurrentHashMap<>();
+    /** The actions to run before each disk call. Guarded by the disk's lock. */
+    private final Map<Integer, List<Runnable>> scheduled = new TreeMap<>();
+
+    private final Set<Path> failingSyncs = ConcurrentHashMap.newKeySet();
     private final Map<String, History> histories = new ConcurrentHashMap<>();
     private final List<Crash> crashes = new CopyOnWriteArrayList<>();
     private final Stack stack;
 
-    PowerLossRun(ClusterRuntime runtime, Stack.Layout layout, Durability durability) throws IOException {
+    PowerLossRun(ClusterRuntime runtime, Stack.Layout layout, Durability durability, Ticker filerTicker)
+            throws IOException {
         this.runtime = runtime;
         this.durability = durability;
-        this.stack = new Stack(runtime, disk, layout, durability, List.of());
+        this.stack = new Stack(runtime, disk, layout, durability, List.of(), filerTicker);
     }
 
     Stack stack() {
@@ -58,15 +67,32 @@ final class PowerLossRun implements AutoCloseable {
     }
 
     private Fault onCall(DiskCall call) {
-        Runnable action = scheduled.remove(call.number());
-        if (action != null) action.run();
+        List<Runnable> actions = scheduled.remove(call.number());
+        if (actions != null) actions.forEach(Runnable::run);
+        if (call.kind() == DiskCall.Kind.SYNC && failingSyncs.stream().anyMatch(call.path()::startsWith))
+            return new Fault.Fail(new DeviceErrorException(call.path(), "sync"), 0);
         return Fault.NONE;
+    }
+
+    /** Makes all later syncs of the files in a directory fail. */
+    void failSyncs(String directory) {
+        failingSyncs.add(Path.of(directory));
     }
 
     /** Runs an action just before the disk executes a later call. */
     void afterCalls(int calls, Runnable action) {
         synchronized (disk) {
-            scheduled.put(disk.calls() + 1 + calls, action);
+            scheduled
+                    .computeIfAbsent(disk.calls() + 1 + calls, _ -> new ArrayList<>())
+                    .add(action);
+        }
+    }
+
+    /** Runs the actions whose disk call has not happened. */
+    void runScheduled() {
+        synchronized (disk) {
+            scheduled.values().forEach(actions -> actions.forEach(Runnable::run));
+            scheduled.clear();
         }
     }
 
@@ -125,11 +151,13 @@ final class PowerLossRun implements AutoCloseable {
 
     /** Stops the stack, then restarts and checks it after each captured crash. */
     void verify() throws IOException, InterruptedException {
-        scheduled.clear();
         stack.close();
+        // Gateways have no state on the disk, and start faster in the filer's process.
+        Stack.Layout layout = stack.layout().withLocalGateways();
         for (Crash crash : crashes) {
             String context = durability + ", " + stack.layout() + ", " + crash.name();
-            try (Stack restarted = new Stack(runtime, crash.disk(), stack.layout(), durability, stack.storeWrites())) {
+            try (Stack restarted =
+                    new Stack(runtime, crash.disk(), layout, durability, stack.storeWrites(), Ticker.system())) {
                 awaitVolumeServers(restarted);
                 for (var each : crash.allowed().entrySet())
                     verify(restarted, each.getKey(), each.getValue(), context + ", key " + each.getKey());

@@ -6,6 +6,7 @@ import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
@@ -29,6 +30,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A master, volume servers, a filer and gateways that keep all their state on one disk. */
 final class Stack implements AutoCloseable {
@@ -51,6 +53,10 @@ final class Stack implements AutoCloseable {
     record Layout(boolean hasLocalVolumes, boolean hasLocalGateways, int replicas, boolean isDurableOnApply) {
         static final Layout ONE_PROCESS = new Layout(true, true, 1, false);
         static final Layout SEPARATE_PROCESSES = new Layout(false, false, 2, false);
+
+        Layout withLocalGateways() {
+            return new Layout(hasLocalVolumes, true, replicas, isDurableOnApply);
+        }
     }
 
     private final ClusterRuntime runtime;
@@ -60,10 +66,20 @@ final class Stack implements AutoCloseable {
     private final Cluster cluster = new Cluster();
     private final List<Member> volumeServers = new ArrayList<>();
     private final Member s3;
-    private final Member webDav;
+    private Optional<Member> webDav = Optional.empty();
 
-    /** Starts the servers on a disk that is empty, or was left by the stack that made the earlier store writes. */
-    Stack(ClusterRuntime runtime, Disk disk, Layout layout, Durability durability, List<List<StoreChange>> earlier)
+    /**
+     * Starts the servers on a disk that is empty, or was left by the stack that made the earlier store writes.
+     *
+     * @param filerTicker paces the filer's background syncs and deletions
+     */
+    Stack(
+            ClusterRuntime runtime,
+            Disk disk,
+            Layout layout,
+            Durability durability,
+            List<List<StoreChange>> earlier,
+            Ticker filerTicker)
             throws IOException {
         this.runtime = runtime;
         this.disk = disk;
@@ -85,16 +101,14 @@ final class Stack implements AutoCloseable {
                         .with(FilerConfig.DURABILITY, durability)
                         .with(FilerConfig.STORE_DECORATOR, _ -> store),
                 () -> {});
-        add(layout.hasLocalVolumes() ? filer : filer.withoutLocalVolumes());
+        cluster.add(
+                layout.hasLocalVolumes() ? filer : filer.withoutLocalVolumes(),
+                () -> runtime.environment(disk, filerTicker));
         S3Config objects = new S3Config(LOOPBACK, IDENTITIES).with(S3Config.BUCKETS, List.of("data"));
-        WebDavConfig files = new WebDavConfig(LOOPBACK, IDENTITIES);
         s3 = add(context -> (layout.hasLocalGateways()
                         ? S3Server.start(objects, context.files(), context.environment())
                         : S3Server.start(objects, List.of(filer()), context.environment()))
                 .server());
-        webDav = add(context -> layout.hasLocalGateways()
-                ? WebDavServer.start(files, context.files(), context.environment())
-                : WebDavServer.start(files, List.of(filer()), context.environment()));
     }
 
     Member add(ServerFactory factory) throws IOException {
@@ -117,8 +131,14 @@ final class Stack implements AutoCloseable {
         return s3.address();
     }
 
-    ServerAddress webDav() {
-        return webDav.address();
+    /** Starts the WebDAV server on first use. */
+    synchronized ServerAddress webDav() throws IOException {
+        WebDavConfig config = new WebDavConfig(LOOPBACK, IDENTITIES);
+        if (webDav.isEmpty())
+            webDav = Optional.of(add(context -> layout.hasLocalGateways()
+                    ? WebDavServer.start(config, context.files(), context.environment())
+                    : WebDavServer.start(config, List.of(filer()), context.environment())));
+        return webDav.get().address();
     }
 
     List<ServerAddress> volumeServers() {
