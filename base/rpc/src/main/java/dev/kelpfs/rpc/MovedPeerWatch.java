@@ -120,9 +120,10 @@ final class MovedPeerWatch extends ChannelDuplexHandler {
                     "{} has a new IP address, and {} is silent; reconnecting",
                     peer.getHostString(),
                     peer.getAddress().getHostAddress());
-            context.channel().close();
+            // Bypass the HTTP/2 handler, which would wait for the open calls to finish.
+            context.close();
         });
-        // Any response will do, including the error that the method is not implemented.
+        // Any response will do, including an error.
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(RESPONSE_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         ClientCalls.futureUnaryCall(
                 channel.get().newCall(HealthGrpc.getCheckMethod(), options), HealthCheckRequest.getDefaultInstance());

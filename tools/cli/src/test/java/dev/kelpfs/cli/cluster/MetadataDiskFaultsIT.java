@@ -27,7 +27,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Follows docs/disk-faults.md, Masters and filers, for filers with the embedded store. */
+/** Degrades the disks of filers. Source: docs/disk-faults.md, Masters and filers. */
 @ExtendWith(TestDirectories.class)
 class MetadataDiskFaultsIT {
     private static final Map<DiskFault.Kind, String> REMEDIES = Map.of(
