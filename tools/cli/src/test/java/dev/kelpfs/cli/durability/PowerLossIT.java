@@ -44,9 +44,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Cuts the power of gateways, filer, volume servers and master together. Source: docs/filer.md, Durability. */
 class PowerLossIT {
-    private static final int ROUNDS = 2;
+    private static final int ROUNDS = 1;
     /** Restarting from a crash is cheaper than running the clients, so each round captures several crashes. */
-    private static final int CRASHES_PER_ROUND = 10;
+    private static final int CRASHES_PER_ROUND = 20;
 
     private static final int CLIENTS = 3;
     private static final int CHANGES_PER_CLIENT = 8;

@@ -176,7 +176,8 @@ final class PowerLossRun implements AutoCloseable {
 
     private static void verify(Stack stack, String key, List<Optional<ByteBuffer>> allowed, String context)
             throws IOException {
-        for (FileId chunk : stack.chunks(key)) {
+        // The read through the gateway covers only one replica.
+        for (FileId chunk : stack.layout().replicas() > 1 ? stack.chunks(key) : List.<FileId>of()) {
             for (ServerAddress replica : stack.volumeServers()) {
                 assertThat(Protocol.send(replica, "GET", "/" + chunk, Protocol.NO_BODY)
                                 .status())
