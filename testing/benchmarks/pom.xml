@@ -20,16 +20,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-client</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-storage</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-volume</artifactId></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer</artifactId></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-entry</artifactId></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-namespace</artifactId></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-store</artifactId></dependency>
-    <!-- With the drivers, which are also measured alone. -->
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-redis</artifactId></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-cassandra</artifactId></dependency>
-    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-store-sql</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- The baseline is measured with plain Netty, without any Kelp module. -->

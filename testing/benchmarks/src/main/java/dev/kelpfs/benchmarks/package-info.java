@@ -2,8 +2,8 @@
  * Kelp benchmarks, which report results relative to baselines on the same machine.
  *
  * <p>{@link dev.kelpfs.benchmarks.runner} runs the {@link dev.kelpfs.benchmarks.scenarios} and prints their results,
- * {@link dev.kelpfs.benchmarks.load} generates the requests, {@link dev.kelpfs.benchmarks.ceiling} provides the
- * upper-bound baseline, and {@link dev.kelpfs.benchmarks.jmh} contains microbenchmarks. None of this code ships in a
+ * {@link dev.kelpfs.benchmarks.load} generates the requests, and
+ * {@link dev.kelpfs.benchmarks.jmh} contains microbenchmarks. None of this code ships in a
  * server.
  */
 @NullMarked

@@ -5,7 +5,6 @@ import dev.kelpfs.benchmarks.runner.Runner;
 import dev.kelpfs.benchmarks.runner.Scenario;
 import dev.kelpfs.benchmarks.storage.ErasureCodingScenario;
 import dev.kelpfs.benchmarks.storage.StorageScenario;
-import dev.kelpfs.benchmarks.stores.StoresScenario;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -29,8 +28,7 @@ public final class Bench {
             new Entry("mount", "applications on a FUSE mount, WebDAV and SFTP", 3, 1, MountedFiler::new),
             Entry.inProcess("storage", "opening a large volume, and group commit", 5, 1, StorageScenario::new),
             Entry.inProcess(
-                    "ec", "erasure coding vs. memory and disk throughput", 5, 2, _ -> new ErasureCodingScenario()),
-            Entry.inProcess("stores", "metadata stores vs. their bare drivers", 3, 1, StoresScenario::new));
+                    "ec", "erasure coding vs. memory and disk throughput", 5, 2, _ -> new ErasureCodingScenario()));
 
     /** A scenario that does not use the launcher always measures this checkout, so it cannot be paired. */
     private record Entry(

@@ -1,6 +1,6 @@
 package dev.kelpfs.benchmarks.scenarios;
 
-import dev.kelpfs.benchmarks.ceiling.PlainFileServer;
+import dev.kelpfs.benchmarks.load.BaselineServer;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Figure;
 import dev.kelpfs.benchmarks.runner.Run;
@@ -21,8 +21,8 @@ final class LargeFile implements Scenario {
         long bytes = (long) MEBIBYTES << 20;
         Path file = Files.write(workspace.resolve("file"), new Seed(1).bytes(MEBIBYTES << 20));
         Servers.BlobStore store = Servers.combined(workspace);
-        Endpoint copying = workspace.java(PlainFileServer.class, file.toString(), "copy");
-        Endpoint sendfile = workspace.java(PlainFileServer.class, file.toString(), "sendfile");
+        Endpoint copying = workspace.java(BaselineServer.class, file.toString(), "copy");
+        Endpoint sendfile = workspace.java(BaselineServer.class, file.toString(), "sendfile");
         run.eachRound(() -> {
             Path copy = workspace.resolve("copy");
             // Delete the target first, so that the copy creates a new file just as an upload does.

@@ -1,6 +1,5 @@
 package dev.kelpfs.benchmarks.scenarios;
 
-import dev.kelpfs.benchmarks.load.SteadyReads;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Options;
@@ -28,6 +27,7 @@ import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -38,7 +38,7 @@ final class LargeFileCount implements Scenario {
     private static final int TARGETS = 200_000;
     private static final int COMPARED_FILES = 2_000;
     private static final int WARM_UP_PASSES = 4;
-    private static final int STEADY_PER_SECOND = 500;
+    private static final Duration STEADY_INTERVAL = Duration.ofMillis(2);
     private static final Duration STARTUP_TIMEOUT = Duration.ofHours(1);
     private static final Pattern SAFEPOINT = Pattern.compile("Safepoint .* Total: +(\\d+) ns");
 
@@ -85,14 +85,11 @@ final class LargeFileCount implements Scenario {
             loads.measure(run, label + "reads from the page cache", reads, volume);
             steady(
                     run,
-                    label + "slowest steady read",
-                    reads,
+                    label + "steady reads",
+                    volume,
+                    live,
                     () -> Thread.sleep(loads.duration().multipliedBy(5)));
-            steady(
-                    run,
-                    label + "slowest read during the vacuum",
-                    reads,
-                    () -> run.time(label + "vacuum", () -> vacuum(volume)));
+            steady(run, label + "vacuum", volume, live, () -> vacuum(volume));
 
             volume.process().kill();
             Endpoint killed = new Endpoint(workspace.start(volume.process().plan()), volume.address());
@@ -129,12 +126,34 @@ final class LargeFileCount implements Scenario {
                 .limit(Math.min(max, files.files() / 4));
     }
 
-    private static void steady(Run run, String name, Workload reads, Run.Step work) throws Exception {
-        SteadyReads client = SteadyReads.start(reads, STEADY_PER_SECOND, Ticker.system());
-        work.run();
-        SteadyReads.Result result = client.stop();
-        run.record(name, Unit.MILLISECONDS, result.maxNanos() / 1e6).addFailures(result.failures());
-        run.record(name + ", the client's own delay", Unit.MILLISECONDS, result.clientDelayNanos() / 1e6);
+    /**
+     * Reads on a fixed schedule during the work. Latency counts from the time at which a read was due, so a pause of the
+     * server delays every read that falls into it.
+     */
+    private static void steady(Run run, String name, Endpoint volume, List<String> targets, Run.Step work)
+            throws Exception {
+        Ticker ticker = Ticker.system();
+        FutureTask<Double> background = new FutureTask<>(() -> Run.seconds(work));
+        long slowest = 0;
+        long ownDelay = 0;
+        try (LargeTransfer client = new LargeTransfer(volume.address())) {
+            Thread.ofVirtual().start(background);
+            long due = ticker.nanos();
+            for (int i = 0; !background.isDone(); i++, due += STEADY_INTERVAL.toNanos()) {
+                long from = due;
+                if (due - ticker.nanos() > 0) {
+                    ticker.sleep(Duration.ofNanos(due - ticker.nanos()));
+                    // Do not blame the server if this thread wakes up late.
+                    from = ticker.nanos();
+                    ownDelay = Math.max(ownDelay, from - due);
+                }
+                client.get(targets.get(i % targets.size()));
+                slowest = Math.max(slowest, ticker.nanos() - from);
+            }
+        }
+        run.record(name, Unit.SECONDS, background.get());
+        run.record(name + ", slowest read", Unit.MILLISECONDS, slowest / 1e6);
+        run.record(name + ", the client's own delay", Unit.MILLISECONDS, ownDelay / 1e6);
     }
 
     /** Vacuums the first volume, a third of whose files are deleted. */

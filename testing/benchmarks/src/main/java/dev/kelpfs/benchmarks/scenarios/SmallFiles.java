@@ -2,7 +2,7 @@ package dev.kelpfs.benchmarks.scenarios;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.benchmarks.ceiling.BaselineServer;
+import dev.kelpfs.benchmarks.load.BaselineServer;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.HttpFiles;

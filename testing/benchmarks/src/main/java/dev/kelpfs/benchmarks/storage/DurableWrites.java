@@ -19,6 +19,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Measures durable write throughput with one writer per volume, which needs one sync per write, and with many writers,
@@ -47,12 +49,18 @@ final class DurableWrites {
 
     /** Runs the writers for the given duration. */
     Rate measure(int writers, int volumes, Duration delay, Duration duration) throws IOException, InterruptedException {
-        SyncTimer timer = new SyncTimer(ticker, delay);
+        LongAdder syncs = new LongAdder();
+        LongAdder syncNanos = new LongAdder();
         Path directory = Files.createTempDirectory(parent, "writes-");
         ForwardingDisk disk = new ForwardingDisk(RealDisk.create(), file -> new ForwardingFile(file) {
             @Override
             public void sync() throws IOException {
-                timer.sync(super::sync);
+                long start = ticker.nanos();
+                super.sync();
+                long end = ticker.nanos() + delay.toNanos();
+                while (end - ticker.nanos() > 0) LockSupport.parkNanos(end - ticker.nanos());
+                syncs.increment();
+                syncNanos.add(ticker.nanos() - start);
             }
         });
         try (OpenedStore store = OpenedStore.open(disk, directory, ticker);
@@ -60,11 +68,13 @@ final class DurableWrites {
             List<Volume> all = new ArrayList<>();
             for (int i = 1; i <= volumes; i++) all.add(store.create(i));
             run(threads, writers, all, duration.dividedBy(4));
-            timer.reset();
+            syncs.reset();
+            syncNanos.reset();
             long start = ticker.nanos();
             long writes = run(threads, writers, all, duration);
             double seconds = ticker.since(start).toNanos() / 1e9;
-            return new Rate(writes / seconds, (double) writes / Math.max(1, timer.syncs()), timer.meanMillis());
+            double count = (double) Math.max(1, syncs.sum());
+            return new Rate(writes / seconds, writes / count, syncNanos.sum() / 1e6 / count);
         }
     }
 

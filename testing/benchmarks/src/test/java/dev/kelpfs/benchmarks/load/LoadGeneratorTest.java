@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kelpfs.benchmarks.ceiling.BaselineServer;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
