@@ -1,5 +1,6 @@
 package dev.kelpfs.disk;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -123,4 +124,10 @@ public interface Disk {
      *     holder's description
      */
     DiskLock lock(Path path, String owner) throws IOException;
+
+    /** A held file lock. Closing it releases the lock but does not delete the lock file. */
+    interface DiskLock extends Closeable {
+        @Override
+        void close() throws IOException;
+    }
 }

@@ -1,5 +1,6 @@
 package dev.kelpfs.disk;
 
+import dev.kelpfs.disk.Disk.DiskLock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.kelpfs.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.Disk.Open;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;

@@ -1,7 +1,7 @@
 package dev.kelpfs.serving;
 
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.core.tls.ServerTls;
+import dev.kelpfs.core.tls.TlsSettings.ServerTls;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.http.HttpRuntime;
 import dev.kelpfs.rpc.ProcessFlags;

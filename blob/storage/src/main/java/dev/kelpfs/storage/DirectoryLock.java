@@ -1,6 +1,6 @@
 package dev.kelpfs.storage;
 
-import dev.kelpfs.disk.DiskLock;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.LockHeldException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -17,7 +17,7 @@ import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.s3.encryption.KeySource;
 import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.s3.monitoring.AuditSettings;
-import dev.kelpfs.s3.notification.EventTargets;
+import dev.kelpfs.s3.notification.EventTarget;
 import dev.kelpfs.s3.protocol.BucketHosts;
 import dev.kelpfs.serving.ServerConfig;
 import dev.kelpfs.serving.ServerSettings;
@@ -46,7 +46,7 @@ public final class S3Config extends ServerConfig<S3Config> {
     public static final Setting<List<String>> BUCKETS = TABLE.value(List.of());
 
     /** The targets for bucket events. */
-    public static final Setting<EventTargets> EVENTS = TABLE.value(EventTargets.NONE);
+    public static final Setting<EventTarget.Factory> EVENTS = TABLE.value(EventTarget.Factory.NONE);
 
     /** The maximum time between bytes sent to a client during a copy or multipart completion; the first byte may take twice as long. */
     public static final Setting<Duration> KEEP_ALIVE_INTERVAL = TABLE.value(Duration.ofSeconds(10));

@@ -32,13 +32,9 @@ import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.identity.provider.ProviderTokens;
 import dev.kelpfs.identity.provider.WebDocuments;
 import dev.kelpfs.identity.stored.StoredIdentities;
-import dev.kelpfs.s3.accesslog.AccessLogs;
-import dev.kelpfs.s3.accesslog.LoggingHandlers;
 import dev.kelpfs.s3.acl.AclRequests;
-import dev.kelpfs.s3.bucket.BucketHandlers;
 import dev.kelpfs.s3.encryption.Encryption;
 import dev.kelpfs.s3.event.OriginFileTree;
-import dev.kelpfs.s3.form.FormUpload;
 import dev.kelpfs.s3.kms.KeyManagement;
 import dev.kelpfs.s3.lifecycle.ExpirationHeader;
 import dev.kelpfs.s3.lifecycle.LifecycleHandlers;
@@ -47,9 +43,11 @@ import dev.kelpfs.s3.limit.QuotaFileTree;
 import dev.kelpfs.s3.limit.RequestLimits;
 import dev.kelpfs.s3.listing.ListingHandlers;
 import dev.kelpfs.s3.listing.VersionListing;
+import dev.kelpfs.s3.monitoring.AccessLogs;
 import dev.kelpfs.s3.monitoring.AuditLog;
 import dev.kelpfs.s3.monitoring.AuditTargets;
 import dev.kelpfs.s3.monitoring.BucketSizes;
+import dev.kelpfs.s3.monitoring.LoggingHandlers;
 import dev.kelpfs.s3.monitoring.Monitor;
 import dev.kelpfs.s3.monitoring.RejectedRequests;
 import dev.kelpfs.s3.multipart.Completion;
@@ -58,7 +56,7 @@ import dev.kelpfs.s3.multipart.PartCopy;
 import dev.kelpfs.s3.multipart.PartWriter;
 import dev.kelpfs.s3.multipart.UploadListings;
 import dev.kelpfs.s3.notification.Deliveries;
-import dev.kelpfs.s3.notification.EventTargets;
+import dev.kelpfs.s3.notification.EventTarget;
 import dev.kelpfs.s3.notification.NotificationHandlers;
 import dev.kelpfs.s3.notification.NotificationStreams;
 import dev.kelpfs.s3.notification.TopicCalls;
@@ -80,6 +78,7 @@ import dev.kelpfs.s3.protocol.BucketHosts;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.setting.AclHandlers;
 import dev.kelpfs.s3.setting.Authorizer;
+import dev.kelpfs.s3.setting.BucketHandlers;
 import dev.kelpfs.s3.setting.BucketSettings;
 import dev.kelpfs.s3.setting.BucketTagHandlers;
 import dev.kelpfs.s3.setting.CorsHandlers;
@@ -387,7 +386,7 @@ public final class S3Server implements AutoCloseable {
             CorsHandlers cors,
             StoredIdentities identities,
             Topics topics,
-            EventTargets events) {
+            EventTarget.Factory events) {
         AclHandlers acls = new AclHandlers(settings, tree, new AclRequests(identities));
         PolicyHandlers policies = new PolicyHandlers(settings);
         BucketTagHandlers tags = new BucketTagHandlers(settings);

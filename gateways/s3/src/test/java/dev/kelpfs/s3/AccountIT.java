@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.identity.AccessKey;
+import dev.kelpfs.identity.FileAccess;
+import dev.kelpfs.identity.FileAccess.Caller;
+import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.Identity;
-import dev.kelpfs.identity.files.FileAccess;
-import dev.kelpfs.identity.files.FileAccess.Caller;
-import dev.kelpfs.identity.files.FileAccess.Use;
 import dev.kelpfs.identity.protocol.CallParameters;
 import dev.kelpfs.identity.stored.IamAccount;
 import dev.kelpfs.identity.stored.IamFiles;

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.s3.notification.EventTarget;
-import dev.kelpfs.s3.notification.EventTargets;
 import dev.kelpfs.s3.notification.TargetDefinition;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.filer.Entry;
@@ -18,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Fake event targets of one kind that record the messages they receive. Offline targets reject messages. */
-final class ReceivedEvents implements EventTargets {
+final class ReceivedEvents implements EventTarget.Factory {
     private static final Pattern NAME = Pattern.compile("\"eventName\":\"([^\"]*)\"");
 
     private final String kind;

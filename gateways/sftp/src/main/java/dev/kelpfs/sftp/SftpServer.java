@@ -12,7 +12,7 @@ import dev.kelpfs.filesystem.LocalFileTree;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.RemoteFileTree;
 import dev.kelpfs.http.ListenAddresses;
-import dev.kelpfs.identity.files.FileAccess;
+import dev.kelpfs.identity.FileAccess;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;

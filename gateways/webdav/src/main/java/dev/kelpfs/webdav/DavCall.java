@@ -4,7 +4,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
-import dev.kelpfs.identity.files.FileAccess.Caller;
+import dev.kelpfs.identity.FileAccess.Caller;
 import dev.kelpfs.webdav.Locks.Submitted;
 import java.io.IOException;
 import java.util.Locale;

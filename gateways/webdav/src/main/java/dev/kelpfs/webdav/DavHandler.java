@@ -7,7 +7,7 @@ import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.identity.files.FileAccess.Caller;
+import dev.kelpfs.identity.FileAccess.Caller;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -4,7 +4,7 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.identity.files.FileAccess.Use;
+import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.webdav.DavCall.Depth;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;

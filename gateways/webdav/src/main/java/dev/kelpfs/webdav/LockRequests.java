@@ -3,7 +3,7 @@ package dev.kelpfs.webdav;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.identity.files.FileAccess.Use;
+import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.webdav.DavCall.Depth;
 import dev.kelpfs.webdav.Locks.Submitted;
 import dev.kelpfs.webdav.StoredLocks.Granted;

@@ -10,7 +10,7 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.media.TypesByExtension;
-import dev.kelpfs.identity.files.FileAccess.Use;
+import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;

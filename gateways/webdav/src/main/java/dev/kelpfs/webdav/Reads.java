@@ -15,7 +15,7 @@ import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.identity.files.FileAccess.Use;
+import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.identity.files.FileAccess.Use;
+import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.webdav.DavCall.Depth;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;

@@ -18,7 +18,7 @@ import dev.kelpfs.filesystem.RemoteFileTree;
 import dev.kelpfs.http.ErrorResponses;
 import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Routes;
-import dev.kelpfs.identity.files.FileAccess;
+import dev.kelpfs.identity.FileAccess;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.serving.CertificateRefresh;
 import dev.kelpfs.serving.Server;

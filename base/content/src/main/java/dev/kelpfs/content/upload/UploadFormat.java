@@ -2,7 +2,6 @@ package dev.kelpfs.content.upload;
 
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
-import dev.kelpfs.http.media.MalformedMediaTypeException;
 import dev.kelpfs.http.media.MediaType;
 import dev.kelpfs.http.multipart.Boundary;
 import dev.kelpfs.http.multipart.MultipartException;
@@ -50,7 +49,7 @@ public sealed interface UploadFormat {
         try {
             MediaType.parse(contentType);
             return new Raw();
-        } catch (MalformedMediaTypeException e) {
+        } catch (MediaType.MalformedException e) {
             throw new HttpException(400, "malformed Content-Type: " + e.getMessage());
         }
     }

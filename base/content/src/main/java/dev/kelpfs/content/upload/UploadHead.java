@@ -3,7 +3,6 @@ package dev.kelpfs.content.upload;
 import dev.kelpfs.content.HeaderText;
 import dev.kelpfs.content.upload.UploadParser.MediaTypeRule;
 import dev.kelpfs.http.Request;
-import dev.kelpfs.http.media.MalformedMediaTypeException;
 import dev.kelpfs.http.media.MediaType;
 import dev.kelpfs.http.media.TypesByExtension;
 import dev.kelpfs.http.multipart.FileFormRules;
@@ -104,7 +103,7 @@ public record UploadHead(String name, String mime, String encoding, String expec
             return baseName(parsed.parameter("filename")
                     .or(() -> parsed.parameter("name"))
                     .orElse(""));
-        } catch (MalformedMediaTypeException e) {
+        } catch (MediaType.MalformedException e) {
             return "";
         }
     }

@@ -2,8 +2,8 @@ package dev.kelpfs.disk.faulty;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.disk.Disk;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.DiskSpace;
 import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
 import dev.kelpfs.disk.memory.MemoryDisk;

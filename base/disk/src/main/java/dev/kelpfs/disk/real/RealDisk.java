@@ -1,8 +1,8 @@
 package dev.kelpfs.disk.real;
 
 import dev.kelpfs.disk.Disk;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.DiskFile;
-import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.DiskSpace;
 import dev.kelpfs.disk.real.NativeFile.NowaitReadSupport;
 import java.io.File;

@@ -1,8 +1,8 @@
 package dev.kelpfs.disk.real;
 
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFullException;
-import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.LockHeldException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

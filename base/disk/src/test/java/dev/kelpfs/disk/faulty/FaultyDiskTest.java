@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskContract;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskFullException;
-import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
 import dev.kelpfs.disk.faulty.FaultPlan.DiskCall.Kind;
 import dev.kelpfs.disk.faulty.FaultyDisk.CrashedException;

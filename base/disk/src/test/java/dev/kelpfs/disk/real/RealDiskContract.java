@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kelpfs.disk.DeviceErrorException;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskContract;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.DiskFullException;
-import dev.kelpfs.disk.DiskLock;
 import dev.kelpfs.disk.LockHeldException;
 import dev.kelpfs.testkit.process.ManagedProcess;
 import dev.kelpfs.testkit.process.ProcessPlan;

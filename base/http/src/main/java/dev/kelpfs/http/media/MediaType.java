@@ -22,9 +22,9 @@ public record MediaType(String type, Map<String, String> parameters) {
      * Parses a header value. Supports quoted strings and RFC 2231 extended and continued parameters; an extended value
      * takes precedence over a plain one.
      *
-     * @throws MalformedMediaTypeException if the text is not a media type, or a parameter is malformed or duplicated
+     * @throws MalformedException if the text is not a media type, or a parameter is malformed or duplicated
      */
-    public static MediaType parse(String text) throws MalformedMediaTypeException {
+    public static MediaType parse(String text) throws MalformedException {
         int end = text.indexOf(';');
         String type = (end < 0 ? text : text.substring(0, end)).strip().toLowerCase(Locale.ROOT);
         checkType(type);
@@ -34,7 +34,7 @@ public record MediaType(String type, Map<String, String> parameters) {
         while (scanner.next()) {
             encoded |= ExtendedParameters.isEncoded(scanner.name(), scanner.value());
             if (raw.putIfAbsent(scanner.name(), scanner.value()) != null) {
-                throw new MalformedMediaTypeException("duplicate parameter " + scanner.name());
+                throw new MalformedException("duplicate parameter " + scanner.name());
             }
         }
         return new MediaType(type, encoded ? ExtendedParameters.decode(raw) : raw);
@@ -45,14 +45,26 @@ public record MediaType(String type, Map<String, String> parameters) {
         return Optional.ofNullable(parameters.get(name));
     }
 
-    private static void checkType(String type) throws MalformedMediaTypeException {
+    private static void checkType(String type) throws MalformedException {
         int slash = type.indexOf('/');
         boolean isValid = slash < 0
                 ? Tokens.isToken(type, 0, type.length())
                 : Tokens.isToken(type, 0, slash) && Tokens.isToken(type, slash + 1, type.length());
         if (!isValid) {
             String what = type.isEmpty() ? "no media type" : "\"" + type + "\" is not a valid media type";
-            throw new MalformedMediaTypeException(what + "; expected a value such as text/plain");
+            throw new MalformedException(what + "; expected a value such as text/plain");
+        }
+    }
+
+    /**
+     * Thrown when a header value is not a valid media type or disposition. The message describes the problem and may be
+     * shown to the client.
+     */
+    public static final class MalformedException extends Exception {
+        private static final long serialVersionUID = 1L;
+
+        MalformedException(String message) {
+            super(message);
         }
     }
 }

@@ -24,7 +24,7 @@ final class ParameterScanner {
      *
      * @return false at the end; a trailing semicolon is tolerated
      */
-    boolean next() throws MalformedMediaTypeException {
+    boolean next() throws MediaType.MalformedException {
         skipWhitespace();
         if (at == text.length()) return false;
         if (text.charAt(at) != ';') throw malformed();
@@ -48,7 +48,7 @@ final class ParameterScanner {
         return value;
     }
 
-    private String token() throws MalformedMediaTypeException {
+    private String token() throws MediaType.MalformedException {
         int start = at;
         while (at < text.length() && Tokens.isTokenChar(text.charAt(at))) at++;
         if (at == start) throw malformed();
@@ -59,7 +59,7 @@ final class ParameterScanner {
      * Parses a quoted string. A backslash is treated as an escape only before a quote or another backslash, because
      * some browsers send Windows paths unescaped ({@code "C:\dir\a.txt"}).
      */
-    private String quoted() throws MalformedMediaTypeException {
+    private String quoted() throws MediaType.MalformedException {
         int start = ++at;
         while (at < text.length() && isPlain(text.charAt(at))) at++;
         if (at < text.length() && text.charAt(at) == '"') return text.substring(start, at++);
@@ -89,8 +89,8 @@ final class ParameterScanner {
         while (at < text.length() && (text.charAt(at) == ' ' || text.charAt(at) == '\t')) at++;
     }
 
-    private MalformedMediaTypeException malformed() {
-        return new MalformedMediaTypeException(
+    private MediaType.MalformedException malformed() {
+        return new MediaType.MalformedException(
                 "expected ; name=value at position " + at + " of the header value \"" + text + "\"");
     }
 }

@@ -1,6 +1,5 @@
 package dev.kelpfs.http.multipart;
 
-import dev.kelpfs.http.media.MalformedMediaTypeException;
 import dev.kelpfs.http.media.MediaType;
 import java.util.Locale;
 
@@ -43,7 +42,7 @@ public record Boundary(String text) {
         MediaType type;
         try {
             type = MediaType.parse(contentType);
-        } catch (MalformedMediaTypeException e) {
+        } catch (MediaType.MalformedException e) {
             throw new MultipartException("malformed Content-Type: " + e.getMessage());
         }
         if (!type.type().equals("multipart/form-data")) {

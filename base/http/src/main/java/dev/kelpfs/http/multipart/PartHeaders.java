@@ -1,6 +1,5 @@
 package dev.kelpfs.http.multipart;
 
-import dev.kelpfs.http.media.MalformedMediaTypeException;
 import dev.kelpfs.http.media.MediaType;
 import java.util.Collections;
 import java.util.Locale;
@@ -73,7 +72,7 @@ public final class PartHeaders {
         if (text.isEmpty()) return Optional.empty();
         try {
             return Optional.of(MediaType.parse(text.get()));
-        } catch (MalformedMediaTypeException e) {
+        } catch (MediaType.MalformedException e) {
             // Treat a part with a malformed disposition as unnamed.
             return Optional.empty();
         }

@@ -53,7 +53,7 @@ class MediaTest {
                 "a/b; c=d; c=e",
                 "a/b;;",
                 "a/b; c=\"\r\n\"")) {
-            assertThatThrownBy(() -> MediaType.parse(bad)).as(bad).isInstanceOf(MalformedMediaTypeException.class);
+            assertThatThrownBy(() -> MediaType.parse(bad)).as(bad).isInstanceOf(MediaType.MalformedException.class);
         }
     }
 

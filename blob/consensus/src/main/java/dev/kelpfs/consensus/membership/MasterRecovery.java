@@ -12,7 +12,7 @@ import dev.kelpfs.consensus.state.StateReplay;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.DiskLock;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.kelp.Introduction;
 import dev.kelpfs.wire.kelp.MasterCommand;

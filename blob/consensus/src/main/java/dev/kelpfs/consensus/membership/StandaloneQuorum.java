@@ -14,7 +14,7 @@ import dev.kelpfs.consensus.state.LocalLog;
 import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.disk.DiskLock;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.probe.MetadataDiskWatch;
 import dev.kelpfs.wire.kelp.Introduction;
 import dev.kelpfs.wire.kelp.JoinResponse;

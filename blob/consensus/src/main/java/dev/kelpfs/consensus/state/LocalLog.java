@@ -2,7 +2,7 @@ package dev.kelpfs.consensus.state;
 
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.DiskLock;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.kelpfs.consensus.state;
 
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.DiskLock;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import java.io.Closeable;
 import java.io.IOException;

@@ -25,7 +25,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Streams files to volume servers as they are received, without buffering them in memory. The closing multipart
@@ -99,9 +99,7 @@ public final class UploadForwarder implements AutoCloseable {
     private static Stored stored(String target, HttpResponse<byte[]> response) throws IOException {
         JsonNode json;
         try {
-            // Create the mapper per call: doing so at startup would slow the master down, and the cost is negligible
-            // next to an upload.
-            json = new ObjectMapper().readTree(response.body());
+            json = JsonMapper.shared().readTree(response.body());
         } catch (JacksonException e) {
             throw new IOException(
                     "upload to " + target + ": the " + response.statusCode() + " response is not JSON", e);

@@ -3,7 +3,7 @@ package dev.kelpfs.s3.encryption;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonTree;
-import dev.kelpfs.s3.kms.WrappedKey;
+import dev.kelpfs.s3.kms.KeyManagement.WrappedKey;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collections;

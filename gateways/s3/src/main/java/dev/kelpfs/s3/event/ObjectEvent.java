@@ -2,11 +2,11 @@ package dev.kelpfs.s3.event;
 
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonText;
-import dev.kelpfs.s3.bucket.BucketConfiguration;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.protocol.UriEncoding;
 import dev.kelpfs.s3.protocol.XmlResponses;
+import dev.kelpfs.s3.setting.BucketConfiguration;
 import dev.kelpfs.wire.filer.Entry;
 import java.time.Instant;
 import java.util.List;

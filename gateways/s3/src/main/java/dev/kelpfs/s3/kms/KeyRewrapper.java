@@ -2,6 +2,7 @@ package dev.kelpfs.s3.kms;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.s3.kms.KeyManagement.WrappedKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
  *
  * <p>Source: https://docs.aws.amazon.com/AmazonS3/latest/userguide/LogFormat.html
  */
-public final class AccessRecord {
+final class AccessRecord {
     private static final String NONE = "-";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern(
                     "'['dd/MMM/uuuu:HH:mm:ss Z']'", Locale.ENGLISH)
@@ -60,12 +60,12 @@ public final class AccessRecord {
      * @param bucket the bucket's entry
      * @param nanos the time until the response started
      */
-    public static AccessRecord of(RequestContext exchange, Entry bucket, Outcome outcome, long nanos) {
+    static AccessRecord of(RequestContext exchange, Entry bucket, Outcome outcome, long nanos) {
         return new AccessRecord(exchange, bucket, outcome, nanos, ResponseSummary.UNKNOWN);
     }
 
     /** Returns a copy with the details of the response that is about to be sent. */
-    public AccessRecord with(Response sent) {
+    AccessRecord with(Response sent) {
         ResponseSummary known = new ResponseSummary(
                 sent.contentLength().orElse(-1), text(sent, "x-amz-version-id"), text(sent, "content-range"));
         return new AccessRecord(exchange, bucket, outcome, handledNanos, known);
@@ -76,7 +76,7 @@ public final class AccessRecord {
     }
 
     /** Returns the bucket's entry as of when the request arrived. */
-    public Entry bucket() {
+    Entry bucket() {
         return bucket;
     }
 
@@ -87,7 +87,7 @@ public final class AccessRecord {
      * @param begin when the request arrived
      * @param nanos the time until the response was fully sent
      */
-    public String lines(String owner, Instant begin, long nanos) {
+    String lines(String owner, Instant begin, long nanos) {
         Request request = exchange.request;
         String key = exchange.address.map(address -> address.key()).orElse("");
         boolean isHead = request.method().equals(HttpMethod.HEAD);

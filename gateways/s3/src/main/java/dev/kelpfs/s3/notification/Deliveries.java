@@ -17,7 +17,7 @@ public final class Deliveries implements AutoCloseable {
     private static final int MAX_TARGETS = 100;
 
     private final TargetDefinitions definitions;
-    private final EventTargets targets;
+    private final EventTarget.Factory targets;
     private final String gateway;
     private final Ticker ticker;
     /** Running deliveries by target. Confined to the background thread. */
@@ -26,7 +26,7 @@ public final class Deliveries implements AutoCloseable {
     private final Semaphore changes = new Semaphore(1);
     private final Thread thread = Thread.ofVirtual().name("kelp-s3-events").unstarted(this::run);
 
-    private Deliveries(FileTree files, EventTargets targets, String gateway, Ticker ticker) {
+    private Deliveries(FileTree files, EventTarget.Factory targets, String gateway, Ticker ticker) {
         this.definitions = new TargetDefinitions(files);
         this.targets = targets;
         this.gateway = gateway;
@@ -38,7 +38,7 @@ public final class Deliveries implements AutoCloseable {
      *
      * @param gateway this gateway's name, which must be unique and stable across restarts
      */
-    public static Deliveries start(FileTree files, EventTargets targets, String gateway, Ticker ticker) {
+    public static Deliveries start(FileTree files, EventTarget.Factory targets, String gateway, Ticker ticker) {
         Deliveries started = new Deliveries(files, targets, gateway, ticker);
         files.watch(TargetDefinitions.DIRECTORY, started.changes::release);
         started.thread.start();

@@ -41,7 +41,7 @@ final class Delivery implements AutoCloseable {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
     private final TargetDefinition definition;
-    private final EventTargets targets;
+    private final EventTarget.Factory targets;
     private final FileTree files;
     private final Ticker ticker;
     private final DeliveryRecord record;
@@ -201,7 +201,7 @@ final class Delivery implements AutoCloseable {
      *
      * @param gateway this gateway's unique name
      */
-    Delivery(TargetDefinition definition, EventTargets targets, FileTree files, String gateway, Ticker ticker) {
+    Delivery(TargetDefinition definition, EventTarget.Factory targets, FileTree files, String gateway, Ticker ticker) {
         this.definition = definition;
         this.targets = targets;
         this.files = files;

@@ -34,4 +34,21 @@ public interface EventTarget extends AutoCloseable {
             super(message);
         }
     }
+
+    /** A factory for all supported types of event target. Thread-safe. */
+    @FunctionalInterface
+    interface Factory {
+        /** A factory that always fails, for processes that do not deliver events. */
+        Factory NONE = definition -> {
+            throw new IOException("event delivery is not available in this process");
+        };
+
+        /**
+         * Opens a target without sending anything. Each send must time out within a minute, so that the lease cannot expire
+         * during a send.
+         *
+         * @throws IOException if a setting is invalid or the address is not allowed
+         */
+        EventTarget open(TargetDefinition definition) throws IOException;
+    }
 }

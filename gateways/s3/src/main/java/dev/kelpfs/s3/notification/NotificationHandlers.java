@@ -20,9 +20,10 @@ public final class NotificationHandlers {
     private final BucketSettings settings;
     private final TargetDefinitions targets;
     private final Topics topics;
-    private final EventTargets targetFactory;
+    private final EventTarget.Factory targetFactory;
 
-    public NotificationHandlers(BucketSettings settings, FileTree files, Topics topics, EventTargets targetFactory) {
+    public NotificationHandlers(
+            BucketSettings settings, FileTree files, Topics topics, EventTarget.Factory targetFactory) {
         this.topics = topics;
         this.settings = settings;
         this.targets = new TargetDefinitions(files);

@@ -58,7 +58,7 @@ record TargetDefinitions(FileTree files) {
      *
      * @throws dev.kelpfs.s3.protocol.S3Exception InvalidArgument if the target is missing or unusable
      */
-    void require(String arn, EventTargets targetFactory) throws IOException {
+    void require(String arn, EventTarget.Factory targetFactory) throws IOException {
         Optional<TargetArn> name = TargetArn.parse(arn);
         Optional<Entry> file = name.isEmpty() || name.get().id().contains("/")
                 ? Optional.empty()

@@ -1,5 +1,7 @@
 package dev.kelpfs.s3.signature;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.Identity;
@@ -315,5 +317,18 @@ public final class Authenticator {
          * @param sessionToken empty for a user's key
          */
         boolean isKnown(String accessKeyId, String sessionToken);
+    }
+
+    /** Caches signing keys, which are derived from secret keys and valid for one day. Thread-safe. */
+    private static final class SigningKeys {
+        private static final int MAX_KEYS = 10_000;
+
+        private record Source(CredentialScope scope, String secret) {}
+
+        private final Cache<Source, byte[]> cache = Caches.bounded(MAX_KEYS);
+
+        byte[] of(CredentialScope scope, String secret) {
+            return cache.get(new Source(scope, secret), _ -> scope.signingKey(secret));
+        }
     }
 }

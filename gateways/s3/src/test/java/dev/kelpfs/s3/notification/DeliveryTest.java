@@ -37,7 +37,7 @@ class DeliveryTest {
             }
         };
         try (Delivery _ = new Delivery(
-                new TargetDefinition("hook", Map.of(), 0), EventTargets.NONE, rejecting, "gateway", ticker)) {
+                new TargetDefinition("hook", Map.of(), 0), EventTarget.Factory.NONE, rejecting, "gateway", ticker)) {
             Await.until("delivery backs off", Await.MAX_TIMEOUT, () -> pause.getCount() == 0);
             assertThat(calls).hasValue(1);
         }

@@ -2,7 +2,7 @@ package dev.kelpfs.sftp.user;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.SecretDirectories;
-import dev.kelpfs.identity.files.FileAccess;
+import dev.kelpfs.identity.FileAccess;
 
 /** The permissions of an S3 gateway identity. Immutable. */
 record IdentityPermissions(FileAccess access, FileAccess.Caller caller) implements FilePermissions {

@@ -3,10 +3,10 @@ package dev.kelpfs.sftp.user;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.identity.FileAccess;
+import dev.kelpfs.identity.FileAccess.Caller;
 import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.Identity;
-import dev.kelpfs.identity.files.FileAccess;
-import dev.kelpfs.identity.files.FileAccess.Caller;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import java.io.IOException;
 import java.security.GeneralSecurityException;

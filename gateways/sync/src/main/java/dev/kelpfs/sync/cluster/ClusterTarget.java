@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Applies the changes of one cluster to another.
  *
  * <p>A change is applied if the target still has the version that preceded it. Otherwise both sides have changed, and
- * the last writer wins ({@link ConflictRule}). The opposite direction uses the same rule, so the clusters converge.
+ * the last writer wins ({@link LocalChanges#wins}). The opposite direction uses the same rule, so the clusters converge.
  * Writes are conditional on the version that was read, so concurrent changes are not lost.
  */
 final class ClusterTarget implements ChangeTarget {
@@ -114,7 +114,7 @@ final class ClusterTarget implements ChangeTarget {
                 localChanges.refresh();
                 if (localChanges.latest(direction.targetPath(incoming.path())).isPresent()) return false;
                 return existing.isEmpty()
-                        || ConflictRule.wins(
+                        || LocalChanges.wins(
                                 modifiedNanos(incoming.entry()), direction.sourceSignature(),
                                 modifiedNanos(existing.get()), direction.targetSignature());
             });
@@ -340,7 +340,7 @@ final class ClusterTarget implements ChangeTarget {
     private boolean isOverruled(Change change, String sourcePath) {
         Optional<Long> local = localChanges.latest(direction.targetPath(sourcePath));
         if (local.isEmpty()) return false;
-        boolean wins = ConflictRule.wins(
+        boolean wins = LocalChanges.wins(
                 change.timeNanos(), direction.sourceSignature(), local.get(), direction.targetSignature());
         if (!wins)
             LOG.info("{}: conflict on {}; keeping the target's change, which is later", direction.name(), sourcePath);

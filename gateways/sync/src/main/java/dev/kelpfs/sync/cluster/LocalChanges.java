@@ -146,4 +146,12 @@ final class LocalChanges {
             lastByPath.values().removeIf(last -> last.timeNanos <= untilNanos);
         }
     }
+
+    /**
+     * Returns whether a change wins over a concurrent one in the other cluster. The last writer wins, and ties go to
+     * the filer with the higher signature, so both clusters reach the same decision.
+     */
+    static boolean wins(long timeNanos, int signature, long otherTimeNanos, int otherSignature) {
+        return timeNanos != otherTimeNanos ? timeNanos > otherTimeNanos : signature > otherSignature;
+    }
 }

@@ -10,8 +10,8 @@ class ConflictRuleTest {
     void bothClustersPickSameWinner() {
         for (long time = 1; time <= 3; time++) {
             for (long other = 1; other <= 3; other++) {
-                boolean here = ConflictRule.wins(time, 7, other, 9);
-                boolean there = ConflictRule.wins(other, 9, time, 7);
+                boolean here = LocalChanges.wins(time, 7, other, 9);
+                boolean there = LocalChanges.wins(other, 9, time, 7);
                 assertThat(here).as("%d vs. %d", time, other).isNotEqualTo(there);
                 if (time != other) assertThat(here).isEqualTo(time > other);
             }

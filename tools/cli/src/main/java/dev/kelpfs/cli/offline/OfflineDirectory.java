@@ -2,7 +2,7 @@ package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.disk.DiskLock;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.LockHeldException;
 import dev.kelpfs.storage.DirectoryLock;
 import dev.kelpfs.storage.StoreEnvironment;

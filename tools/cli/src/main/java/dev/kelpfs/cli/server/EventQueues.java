@@ -6,7 +6,6 @@ import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.flags.SettingSource;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.s3.notification.EventTarget;
-import dev.kelpfs.s3.notification.EventTargets;
 import dev.kelpfs.s3.notification.TargetDefinition;
 import dev.kelpfs.sync.notify.MessageQueue;
 import dev.kelpfs.sync.notify.NotificationQueue;
@@ -23,7 +22,7 @@ import java.util.Map;
  * Opens the queues that receive bucket events. Supports the same queue types and setting names as filer change
  * notifications, plus NATS and AMQP.
  */
-final class EventQueues implements EventTargets {
+final class EventQueues implements EventTarget.Factory {
     private final TextFileReader files;
 
     /**

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.ExitCode;
-import dev.kelpfs.disk.DiskLock;
+import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.storage.DirectoryLock;
 import java.io.IOException;
 import java.nio.ByteBuffer;

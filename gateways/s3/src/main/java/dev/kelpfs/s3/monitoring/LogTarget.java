@@ -1,6 +1,6 @@
-package dev.kelpfs.s3.accesslog;
+package dev.kelpfs.s3.monitoring;
 
-import dev.kelpfs.s3.accesslog.LogDelivery.LogSource;
+import dev.kelpfs.s3.monitoring.LogDelivery.LogSource;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.XmlElement;
 import dev.kelpfs.s3.protocol.XmlWriter;

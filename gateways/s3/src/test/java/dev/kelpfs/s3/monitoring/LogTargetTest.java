@@ -1,11 +1,11 @@
-package dev.kelpfs.s3.accesslog;
+package dev.kelpfs.s3.monitoring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.s3.accesslog.LogDelivery.LogSource;
+import dev.kelpfs.s3.monitoring.LogDelivery.LogSource;
 import dev.kelpfs.s3.protocol.S3Exception;
 import java.time.Instant;
 import java.time.LocalDate;

@@ -1,21 +1,18 @@
-package dev.kelpfs.s3.accesslog;
+package dev.kelpfs.s3.monitoring;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.s3.accesslog.LogDelivery.LogSource;
-import dev.kelpfs.s3.bucket.BucketConfiguration;
 import dev.kelpfs.s3.encryption.Encryption;
-import dev.kelpfs.s3.monitoring.AccessRecord;
-import dev.kelpfs.s3.monitoring.Monitor;
+import dev.kelpfs.s3.monitoring.LogDelivery.LogSource;
 import dev.kelpfs.s3.monitoring.Monitor.Outcome;
-import dev.kelpfs.s3.monitoring.RequestContext;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.ObjectWriter;
 import dev.kelpfs.s3.object.UploadAttributes;
+import dev.kelpfs.s3.setting.BucketConfiguration;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,4 +1,4 @@
-package dev.kelpfs.s3.bucket;
+package dev.kelpfs.s3.setting;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;

@@ -1,4 +1,4 @@
-package dev.kelpfs.s3.accesslog;
+package dev.kelpfs.s3.monitoring;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.http.Response;

@@ -1,13 +1,9 @@
-package dev.kelpfs.identity.files;
+package dev.kelpfs.identity;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.SecretDirectories;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.identity.ActionKind;
-import dev.kelpfs.identity.CallerKeys;
-import dev.kelpfs.identity.Identities;
-import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
 import dev.kelpfs.wire.filer.Entry;

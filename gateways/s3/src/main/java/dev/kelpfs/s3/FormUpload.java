@@ -1,4 +1,4 @@
-package dev.kelpfs.s3.form;
+package dev.kelpfs.s3;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.http.Request;
@@ -37,8 +37,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Handles PostObject, an upload from an HTML form. Thread-safe. */
-public final class FormUpload {
+/**
+ * Handles PostObject, an upload from an HTML form. Thread-safe.
+ *
+ * <p>Source: docs/protocol/s3.md, POST uploads.
+ */
+final class FormUpload {
     private static final Set<String> HEADERS = Set.of(
             "cache-control",
             "content-disposition",
@@ -71,7 +75,7 @@ public final class FormUpload {
     private final ObjectTree objects;
     private final Encryption encryption;
 
-    public FormUpload(
+    FormUpload(
             ObjectWriter writer,
             UploadAttributes attributes,
             FormSignatures signatures,
@@ -88,7 +92,7 @@ public final class FormUpload {
         this.clock = clock;
     }
 
-    public Response handle(S3Call call) throws IOException {
+    Response handle(S3Call call) throws IOException {
         FormFields form = FormFields.read(call.request());
         String sentKey = form.text("key").replace("${filename}", form.fileName());
         if (sentKey.isEmpty()) throw S3Error.INVALID_ARGUMENT.failure("Bucket POST must contain a field named 'key'.");

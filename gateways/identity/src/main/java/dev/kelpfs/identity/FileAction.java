@@ -1,8 +1,7 @@
-package dev.kelpfs.identity.files;
+package dev.kelpfs.identity;
 
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.identity.ActionKind;
-import dev.kelpfs.identity.files.FileAccess.Use;
+import dev.kelpfs.identity.FileAccess.Use;
 
 /**
  * The S3 equivalent of a file operation. Immutable.

@@ -1,4 +1,4 @@
-package dev.kelpfs.identity.files;
+package dev.kelpfs.identity;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.google.protobuf.ByteString;

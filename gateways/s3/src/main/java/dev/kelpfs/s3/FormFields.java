@@ -1,4 +1,4 @@
-package dev.kelpfs.s3.form;
+package dev.kelpfs.s3;
 
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.Request;

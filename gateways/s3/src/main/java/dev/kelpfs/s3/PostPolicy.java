@@ -1,4 +1,4 @@
-package dev.kelpfs.s3.form;
+package dev.kelpfs.s3;
 
 import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.s3.protocol.S3Error;
