@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.MemberProgress;
 import dev.kelpfs.consensus.state.NotCommittedException;
+import dev.kelpfs.core.BatchWindow;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
@@ -14,7 +15,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +50,10 @@ public final class ReplicatedLog implements AutoCloseable {
     /** The timeout after a call has failed and until one succeeds, so that a member without a quorum responds quickly. */
     private static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(1);
 
+    /** A read index costs more CPU time than the small read that needs it, so it pays to wait for more readers. */
+    private static final double READ_DELAY_RATIO = 3;
+
+    private static final Duration MAX_READ_DELAY = Duration.ofMillis(2);
     private static final Duration RETRY_BACKOFF = Duration.ofMillis(10);
     private static final RaftProperties.Tuning TUNING =
             new RaftProperties.Tuning(20_000, 20_000, MAX_COMMAND_BYTES, "4MB", true, true);
@@ -72,11 +76,14 @@ public final class ReplicatedLog implements AutoCloseable {
     private final RaftReplica<CheckpointStateMachine> replica;
     private final MemberRoutes routes;
     private final ReplicaCalls calls;
+    private final BatchWindow readers;
     private final Environment environment;
     /** Calls to the leader that are in flight. They are abandoned when the leader changes, since it may be frozen. */
     private final Map<Thread, CompletableFuture<CommitPoint>> inFlight = new ConcurrentHashMap<>();
 
-    private final Thread reader = Thread.ofVirtual().name("kelp-raft-read").unstarted(this::serveReads);
+    /** A platform thread, because waking a virtual thread twice per read index takes a tenth of a small read's CPU time. */
+    private final Thread reader =
+            Thread.ofPlatform().daemon().name("kelp-raft-read").unstarted(this::serveReads);
     /** The read barrier that has not been requested from the leader yet, which new readers may therefore share. */
     private final AtomicReference<@Nullable CompletableFuture<Void>> nextBarrier = new AtomicReference<>();
 
@@ -85,6 +92,7 @@ public final class ReplicatedLog implements AutoCloseable {
 
     private ReplicatedLog(RaftReplica<CheckpointStateMachine> replica, MemberRoutes routes, Environment environment) {
         this.routes = routes;
+        this.readers = new BatchWindow(environment.ticker, READ_DELAY_RATIO, MAX_READ_DELAY);
         this.replica = replica;
         this.environment = environment;
         replica.state().keepSnapshotWhile(replica::isSendingSnapshot);
@@ -139,28 +147,33 @@ public final class ReplicatedLog implements AutoCloseable {
 
     /**
      * Returns a future that completes once the local state includes every command that was committed before this call.
-     * Concurrent callers share one request to the leader. The future fails with {@link NotCommittedException} if there
-     * is no quorum. Callers must bound their wait, because a member that is far behind completes it late, and must not
-     * complete it.
+     * Concurrent callers share one request to the leader. The future fails within seconds if there
+     * is no quorum or this member is far behind. Callers must not complete it.
      */
     public CompletableFuture<Void> readBarrier() {
-        CompletableFuture<Void> barrier = Objects.requireNonNull(
-                nextBarrier.updateAndGet(shared -> shared == null ? new CompletableFuture<>() : shared));
-        LockSupport.unpark(reader);
+        CompletableFuture<Void> created = new CompletableFuture<>();
+        CompletableFuture<Void> shared = nextBarrier.compareAndExchange(null, created);
+        CompletableFuture<Void> barrier = shared == null ? created : shared;
+        readers.join();
+        if (shared == null) LockSupport.unpark(reader);
         if (isClosed) barrier.completeExceptionally(new NotCommittedException("this server is shutting down"));
         return barrier;
     }
 
     private void serveReads() {
         while (!isClosed) {
-            CompletableFuture<Void> barrier = nextBarrier.getAndSet(null);
-            if (barrier == null) {
+            if (nextBarrier.get() == null) {
                 LockSupport.park(this);
                 continue;
             }
+            readers.beginBatch();
+            CompletableFuture<Void> barrier = nextBarrier.getAndSet(null);
+            if (barrier == null) return; // closed in the meantime
             try {
                 long index = callLeader(calls::readIndex, () -> false);
+                readers.endBatch();
                 replica.state().applied(index).thenRun(() -> barrier.complete(null));
+                if (!barrier.isDone()) barrier.orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             } catch (NotCommittedException | InterruptedException | RuntimeException e) {
                 barrier.completeExceptionally(e);
             }

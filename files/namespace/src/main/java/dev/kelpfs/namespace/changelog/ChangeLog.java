@@ -1,6 +1,7 @@
 package dev.kelpfs.namespace.changelog;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.BatchWindow;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.EntryPath;
@@ -93,7 +94,7 @@ public final class ChangeLog {
         this.droppedUntilNanos = droppedUntilNanos(store);
         this.moves = new PendingRenames(store);
         this.writer = new LogWriter(store, clock, this::signature, uploads, moves, openedNanos);
-        this.commits = new GroupCommit(writer::write);
+        this.commits = new GroupCommit(writer::write, BatchWindow.immediate());
     }
 
     /** Opens the log of a store. A new store gets a random signature. */
@@ -149,7 +150,7 @@ public final class ChangeLog {
      */
     public Replica replicate(Replica.Identity identity) throws IOException {
         suspend("this filer is opening its Raft log");
-        Replica created = new Replica(this, store, writer, identity);
+        Replica created = new Replica(this, store, writer, identity, () -> EpochNanos.now(clock));
         signature = identity.signature();
         replica = created;
         return created;
@@ -210,9 +211,12 @@ public final class ChangeLog {
      * @return a future that fails within a few seconds if there is no quorum
      */
     public CompletableFuture<Void> whenCurrent() {
-        return resumed.thenCompose(_ -> readBarrier())
-                .thenCompose(_ -> watchers.scheduled())
-                .orTimeout(AVAILABILITY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+        return bounded(resumed).thenCompose(_ -> readBarrier()).thenCompose(_ -> bounded(watchers.scheduled()));
+    }
+
+    /** Adds a timeout to a shared step. Most have already completed, and a timer would cost more than a small read. */
+    private static CompletableFuture<Void> bounded(CompletableFuture<Void> step) {
+        return step.isDone() ? step : step.copy().orTimeout(AVAILABILITY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private CompletableFuture<Void> readBarrier() {
@@ -249,14 +253,19 @@ public final class ChangeLog {
             return step.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof MetadataUnavailableException unavailable) throw unavailable;
+            if (e.getCause() instanceof TimeoutException) throw lagging();
             throw new MetadataUnavailableException(
                     "no quorum: " + Objects.requireNonNullElse(e.getCause(), e).getMessage());
         } catch (TimeoutException e) {
-            throw new MetadataUnavailableException("this filer has no quorum or is catching up");
+            throw lagging();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while waiting for the other filers");
         }
+    }
+
+    private static MetadataUnavailableException lagging() {
+        return new MetadataUnavailableException("this filer has no quorum or is catching up");
     }
 
     /** Returns whether a key holds the filer's own state, so that clients must not set it. */

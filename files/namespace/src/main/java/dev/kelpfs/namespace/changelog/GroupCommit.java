@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace.changelog;
 
+import dev.kelpfs.core.BatchWindow;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ final class GroupCommit {
     private static final int MAX_CHANGES_PER_GROUP = 4096;
 
     private final Writer writer;
+    private final BatchWindow window;
     private final Queue<PendingCommit> queue = new ConcurrentLinkedQueue<>();
     /** Whether a thread is currently writing a group. */
     private final AtomicBoolean hasWriter = new AtomicBoolean();
@@ -31,7 +33,8 @@ final class GroupCommit {
         void write(List<PendingCommit> group) throws IOException;
     }
 
-    GroupCommit(Writer writer) {
+    GroupCommit(Writer writer, BatchWindow window) {
+        this.window = window;
         this.writer = writer;
     }
 
@@ -43,6 +46,7 @@ final class GroupCommit {
     List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
         PendingCommit waiter = new PendingCommit(transaction);
         queue.add(waiter);
+        window.join();
         while (!waiter.done) {
             if (hasWriter.compareAndSet(false, true)) writeFor(waiter);
             else waiter.wakeUps.acquireUninterruptibly();
@@ -69,6 +73,7 @@ final class GroupCommit {
     }
 
     private void writeGroup() {
+        window.beginBatch();
         List<PendingCommit> group = new ArrayList<>();
         for (int changes = 0; changes < MAX_CHANGES_PER_GROUP; ) {
             PendingCommit next = queue.poll();
@@ -85,6 +90,7 @@ final class GroupCommit {
             IOException failure = new IOException("failed to apply the change: " + e, e);
             group.forEach(each -> each.failure = failure);
         }
+        window.endBatch();
         group.forEach(PendingCommit::finish);
     }
 }

@@ -18,8 +18,8 @@ public interface Quorum {
     void propose(ByteString command, BooleanSupplier isApplied) throws IOException;
 
     /**
-     * Returns a future that completes once this member has applied every command committed before the call. It fails,
-     * or never completes, if there is no quorum. Callers must not complete it.
+     * Returns a future that completes once this member has applied every command committed before the call. It fails
+     * within seconds if there is no quorum. Callers must not complete it.
      */
     CompletableFuture<Void> readBarrier();
 

@@ -9,7 +9,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
-/** Caches the latest events, so that nearly caught-up subscribers need not read the store. Thread-safe. */
+/**
+ * Caches the latest events, so that nearly caught-up subscribers need not read the store. Without subscribers it stays
+ * empty, because copying its content is most of the garbage collector's work under load. Thread-safe.
+ */
 final class RecentEvents {
     private static final int MAX_EVENTS = 1024;
     private static final long MAX_BYTES = 1 << 20;
@@ -19,6 +22,9 @@ final class RecentEvents {
     private long afterNanos;
 
     private long bytes;
+
+    /** The number of events added since the cache was last read. */
+    private long unread;
 
     /**
      * Creates an empty cache.
@@ -31,6 +37,11 @@ final class RecentEvents {
 
     /** Adds events that have been written to the store, in timestamp order. */
     synchronized void add(List<SubscribeMetadataResponse> committed) {
+        unread += committed.size();
+        if (unread > MAX_EVENTS && !committed.isEmpty()) {
+            invalidate(committed.getLast().getTsNs());
+            return;
+        }
         for (SubscribeMetadataResponse event : committed) {
             events.addLast(event);
             bytes += event.getSerializedSize();
@@ -54,6 +65,7 @@ final class RecentEvents {
 
     /** Returns the events after the given time, oldest first, or empty if they are not all cached. */
     synchronized Optional<List<SubscribeMetadataResponse>> after(long nanos) {
+        unread = 0;
         if (nanos < afterNanos) return Optional.empty();
         List<SubscribeMetadataResponse> found = new ArrayList<>();
         for (Iterator<SubscribeMetadataResponse> latest = events.descendingIterator(); latest.hasNext(); ) {

@@ -1,6 +1,8 @@
 package dev.kelpfs.namespace.changelog;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.BatchWindow;
+import dev.kelpfs.core.Ticker;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
@@ -37,6 +39,11 @@ import org.jspecify.annotations.Nullable;
 public final class Replica {
     private static final ByteString POSITION_KEY = ByteString.copyFromUtf8("kelp.replica");
     private static final String SESSION_PREFIX = "kelp.session.";
+    /** A log entry costs every member as much CPU time as several transactions, so it pays to wait for more of them. */
+    private static final double BATCH_DELAY_RATIO = 2;
+
+    private static final Duration MAX_BATCH_DELAY = Duration.ofMillis(20);
+
     /** How long a committed batch may take to reach the local store. */
     private static final Duration APPLY_TIMEOUT = Duration.ofSeconds(8);
     /** The wait per attempt for a pending rename. All attempts together last as long as the wait for a path lock. */
@@ -81,7 +88,7 @@ public final class Replica {
     private final EntryStore store;
     private final LogWriter writer;
     private final Identity identity;
-    private final GroupCommit commits = new GroupCommit(this::propose);
+    private final GroupCommit commits;
     private final Contention contention = new Contention();
     private final AtomicLong sequence = new AtomicLong();
 
@@ -90,7 +97,8 @@ public final class Replica {
     /** Empty until a joining member has received the group's store. */
     private volatile OptionalLong appliedIndex = OptionalLong.empty();
 
-    Replica(ChangeLog log, EntryStore store, LogWriter writer, Identity identity) throws IOException {
+    Replica(ChangeLog log, EntryStore store, LogWriter writer, Identity identity, Ticker ticker) throws IOException {
+        this.commits = new GroupCommit(this::propose, new BatchWindow(ticker, BATCH_DELAY_RATIO, MAX_BATCH_DELAY));
         this.log = log;
         this.store = store;
         this.writer = writer;
