@@ -161,10 +161,11 @@ class CompactReplicationIT {
             int formsBefore = forms.size();
             assertThat(server.put("/3,fe63703700?fsync=true", data).statusCode())
                     .isEqualTo(201);
+            assertThat(replicaWrites.getLast().fsync()).isTrue();
             assertThat(server.put("/3,fd63703700", new Seed(9).bytes(50_000)).statusCode())
                     .isEqualTo(201);
-            assertThat(messages).as("synced and large writes are sent as forms").hasValue(before);
-            assertThat(forms).hasSize(formsBefore + 2);
+            assertThat(messages).as("only the large write is sent as a form").hasValue(before + 1);
+            assertThat(forms).hasSize(formsBefore + 1);
         }
     }
 

@@ -5,6 +5,10 @@ import static dev.kelpfs.volume.RunningServer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.disk.faulty.FaultPlan;
+import dev.kelpfs.disk.faulty.FaultyDisk;
+import dev.kelpfs.disk.faulty.PowerLossChoices;
+import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.SecuritySettings;
@@ -24,6 +28,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -90,6 +95,40 @@ class ReplicationIT {
         master.close();
         runtime.close();
         handlers.shutdownNow();
+    }
+
+    @Test
+    void syncedWritesSurviveAPowerLossOfTheOtherReplica() throws Exception {
+        Path data = Path.of("/data");
+        MemoryDisk memory = new MemoryDisk(InstantSource.system(), 1L << 30);
+        memory.createDirectories(data);
+        FaultyDisk disk = new FaultyDisk(memory, FaultPlan.NONE);
+        second.close();
+        second = RunningServer.start(data, config -> config.withMasters(List.of(master.address())), disk);
+        second.allocate(3, "001", "");
+        registerBothReplicas();
+        // The first writes are sent as forms, and later ones as messages.
+        int files = 20;
+        for (int i = 1; i <= files; i++)
+            assertThat(first.put(path(i) + "?fsync=true", new Seed(i).bytes(100))
+                            .statusCode())
+                    .isEqualTo(201);
+
+        MemoryDisk recovered = disk.afterPowerLoss(new PowerLossChoices() {
+            @Override
+            public int choose(int bound) {
+                return 1; // every unsynced change is lost
+            }
+
+            @Override
+            public int tear(int length) {
+                return 1;
+            }
+        });
+        try (RunningServer restarted = RunningServer.start(data, config -> config, recovered)) {
+            for (int i = 1; i <= files; i++)
+                assertThat(restarted.get(path(i)).body()).isEqualTo(new Seed(i).bytes(100));
+        }
     }
 
     @Test

@@ -98,6 +98,23 @@ public final class PeerClient implements AutoCloseable {
         }
     }
 
+    /**
+     * Runs work on an event loop, so that it can use {@link #sendMessage}. It runs on the calling thread if that is an
+     * event loop, or if the loops have stopped.
+     */
+    public void onEventLoop(Runnable work) {
+        EventLoopPeers loop = loop();
+        if (!loop.isCurrent()) {
+            try {
+                loop.run(work);
+                return;
+            } catch (RejectedExecutionException e) {
+                // Whatever the work sends fails immediately.
+            }
+        }
+        work.run();
+    }
+
     private EventLoopPeers loop() {
         for (EventLoopPeers loop : loops) {
             if (loop.isCurrent()) return loop;

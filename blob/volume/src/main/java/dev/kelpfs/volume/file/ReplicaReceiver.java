@@ -17,6 +17,7 @@ import dev.kelpfs.volume.replication.ReplicaResponse;
 import dev.kelpfs.volume.replication.ReplicaWrite;
 import dev.kelpfs.volume.replication.ReplicaWriteMessage;
 import io.netty.buffer.ByteBuf;
+import java.io.IOException;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -90,7 +91,7 @@ final class ReplicaReceiver implements MessageHandler {
                 throw new HttpException(
                         BAD_REQUEST, "data corrupted in transit (checksum mismatch); nothing was stored");
             }
-            return new Write(id, volume, record, message, sender, now);
+            return new Write(id, volume, record, write.fsync() && !volume.alwaysSyncs(), message, sender, now);
         } catch (IllegalArgumentException e) {
             throw new HttpException(BAD_REQUEST, String.valueOf(e.getMessage()));
         }
@@ -113,6 +114,7 @@ final class ReplicaReceiver implements MessageHandler {
     private final class Write implements RecordAppender.PendingAppend {
         private final FileId id;
         private final Volume volume;
+        private final boolean needsSync;
         private final Sender sender;
         private final long startNanos;
         /**
@@ -123,7 +125,15 @@ final class ReplicaReceiver implements MessageHandler {
         private final ByteBuf message;
         private @Nullable ByteBuf copy;
 
-        Write(FileId id, Volume volume, NeedleDraft record, ByteBuf message, Sender sender, long startNanos) {
+        Write(
+                FileId id,
+                Volume volume,
+                NeedleDraft record,
+                boolean needsSync,
+                ByteBuf message,
+                Sender sender,
+                long startNanos) {
+            this.needsSync = needsSync;
             this.id = id;
             this.volume = volume;
             this.record = record;
@@ -163,8 +173,12 @@ final class ReplicaReceiver implements MessageHandler {
         public void continueBlocking() {
             if (!isSenderConnected()) return;
             retainData();
+            offload(this::appendAndRespond);
+        }
+
+        private void offload(Runnable step) {
             try {
-                sender.offload(this::appendAndRespond);
+                sender.offload(step);
             } catch (RejectedExecutionException e) {
                 finish(new ReplicaResponse(UNAVAILABLE, "server is shutting down"));
             }
@@ -199,7 +213,19 @@ final class ReplicaReceiver implements MessageHandler {
 
         @Override
         public void stored(AppendResult result) {
-            finish(new ReplicaResponse(result instanceof AppendResult.Stored ? STORED : UNCHANGED, ""));
+            ReplicaResponse success =
+                    new ReplicaResponse(result instanceof AppendResult.Stored ? STORED : UNCHANGED, "");
+            if (needsSync) offload(() -> syncAndRespond(success));
+            else finish(success);
+        }
+
+        private void syncAndRespond(ReplicaResponse success) {
+            try {
+                volume.sync();
+                finish(success);
+            } catch (IOException e) {
+                failed(appender.writeFailure(String.valueOf(e.getMessage())));
+            }
         }
 
         @Override

@@ -13,13 +13,13 @@ import java.util.Map;
  * The binary message that Kelp servers use instead of a multipart form to replicate small writes. Stateless.
  *
  * <p>Numbers are big-endian. A string is an int byte length followed by UTF-8. The fields, in order: path; token;
- * modification time in seconds (long); TTL as in master messages (int); gzip flag (one byte, 1 if set); name; media
+ * modification time in seconds (long); TTL as in master messages (int); gzip flag and sync flag (one byte each, 1 if set); name; media
  * type; pair count (int), then the name and value of each pair; CRC-32C of the data (int); and the data, which runs to
  * the end of the message.
  */
 public final class ReplicaWriteMessage {
     /** Protocol name used in the {@code Upgrade} header. Any format change requires a new name. */
-    public static final String PROTOCOL = "kelp-copies-1";
+    public static final String PROTOCOL = "kelp-copies-2";
 
     /**
      * Maximum data size per message. Larger files are sent as HTTP requests, because copying their data into a message
@@ -33,8 +33,7 @@ public final class ReplicaWriteMessage {
 
     /** Returns whether a write can be sent as a message. */
     static boolean canEncode(ReplicaWrite write) {
-        if (write.fsync()
-                || write.manifest()
+        if (write.manifest()
                 || write.rawPath().indexOf('%') >= 0
                 || write.pairs().size() > MAX_PAIRS) return false;
         long bytes = 0;
@@ -47,7 +46,8 @@ public final class ReplicaWriteMessage {
         text(write.token(), out);
         out.writeLong(write.modifiedEpochSeconds())
                 .writeInt(write.ttl().toWire())
-                .writeBoolean(write.compressed());
+                .writeBoolean(write.compressed())
+                .writeBoolean(write.fsync());
         text(write.name(), out);
         text(write.mime(), out);
         out.writeInt(write.pairs().size());
@@ -71,6 +71,7 @@ public final class ReplicaWriteMessage {
             long modifiedEpochSeconds = in.readLong();
             Ttl ttl = Ttl.fromWire(in.readInt());
             boolean compressed = in.readBoolean();
+            boolean fsync = in.readBoolean();
             String name = text(in);
             String mime = text(in);
             Map<String, String> pairs = pairs(in);
@@ -87,7 +88,7 @@ public final class ReplicaWriteMessage {
                     pairs,
                     modifiedEpochSeconds,
                     ttl,
-                    false,
+                    fsync,
                     token);
         } catch (IndexOutOfBoundsException e) {
             throw new IllegalArgumentException("truncated replica write message", e);

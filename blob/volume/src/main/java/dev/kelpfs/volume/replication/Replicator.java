@@ -126,17 +126,19 @@ public final class Replicator {
      */
     public void write(VolumeId volume, ReplicaWrite write, List<String> peers, Consumer<ReplicationResult> callback) {
         ReplicaAcks acks = begin(volume, Operation.WRITE, peers.size(), callback);
-        boolean small = ReplicaWriteMessage.canEncode(write);
-        List<String> formPeers = small ? new ArrayList<>(0) : peers;
-        if (small) {
-            for (String peer : peers) {
-                boolean sent = client.sendMessage(
-                        peer,
-                        out -> ReplicaWriteMessage.write(write, out),
-                        ReplicaRequests.TIMEOUT,
-                        new MessageResponse(peer, write, acks));
-                if (!sent) formPeers.add(peer);
-            }
+        if (ReplicaWriteMessage.canEncode(write)) client.onEventLoop(() -> writeByMessage(write, peers, acks));
+        else writeByForm(write, peers, acks);
+    }
+
+    private void writeByMessage(ReplicaWrite write, List<String> peers, ReplicaAcks acks) {
+        List<String> formPeers = new ArrayList<>(0);
+        for (String peer : peers) {
+            boolean sent = client.sendMessage(
+                    peer,
+                    out -> ReplicaWriteMessage.write(write, out),
+                    ReplicaRequests.TIMEOUT,
+                    new MessageResponse(peer, write, acks));
+            if (!sent) formPeers.add(peer);
         }
         if (!formPeers.isEmpty()) writeByForm(write, formPeers, acks);
     }

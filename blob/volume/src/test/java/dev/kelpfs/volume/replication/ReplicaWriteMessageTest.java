@@ -25,7 +25,7 @@ class ReplicaWriteMessageTest {
             Map.of("N", "v"),
             1_700_000_000L,
             Ttl.parse("3d"),
-            false,
+            true,
             "t.o.k");
 
     @Test
@@ -35,7 +35,7 @@ class ReplicaWriteMessageTest {
         assertThat(ByteBufUtil.hexDump(out))
                 .isEqualTo("0000000d" + "2f332c30313633373033376436"
                         + "00000005" + "742e6f2e6b"
-                        + "000000006553f100" + "00000303" + "01"
+                        + "000000006553f100" + "00000303" + "01" + "01"
                         + "00000002" + "c3a9"
                         + "00000003" + "612f62"
                         + "00000001" + "00000001" + "4e" + "00000001" + "76"
