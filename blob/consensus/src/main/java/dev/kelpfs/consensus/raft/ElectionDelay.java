@@ -42,10 +42,11 @@ public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos
 
     /**
      * Returns the updated delay after a pause, during which either this master was stalled or a live leader sent
-     * nothing. The delay is raised to twice the length of the pause.
+     * nothing. The delay is raised to twice the length of the pause. A pause of more than half the maximum was an outage,
+     * such as a suspended process, and says nothing about the next one.
      */
     public ElectionDelay afterPause(Duration pause, long nowNanos) {
-        if (pause.compareTo(MIN_PAUSE) < 0) return this;
+        if (pause.compareTo(MIN_PAUSE) < 0 || pause.multipliedBy(2).compareTo(MAX) > 0) return this;
         return raisedTo(pause.toNanos() * 2, nowNanos);
     }
 

@@ -30,7 +30,8 @@ class ElectionDelayTest {
                 .as("a shorter pause")
                 .isEqualTo(Duration.ofMillis(800));
         assertThat(delay.afterPause(Duration.ofMinutes(1), after(10)).at(after(10)))
-                .isEqualTo(ElectionDelay.MAX);
+                .as("an outage")
+                .isEqualTo(Duration.ofMillis(800));
     }
 
     @Test
