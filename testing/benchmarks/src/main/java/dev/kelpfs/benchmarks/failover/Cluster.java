@@ -49,6 +49,8 @@ final class Cluster implements AutoCloseable {
     private final int maxVolumes;
     private final List<PortPair> masterPorts = new ArrayList<>();
     private final List<PortPair> volumePorts = new ArrayList<>();
+    private final List<PortPair> filerPorts = new ArrayList<>();
+    private final List<PortPair> s3Ports = new ArrayList<>();
     private final Map<String, ManagedProcess> processes = new HashMap<>();
 
     /**
@@ -65,6 +67,8 @@ final class Cluster implements AutoCloseable {
         for (int i = 0; i < SERVERS; i++) {
             masterPorts.add(PortPair.reserve());
             volumePorts.add(PortPair.reserve());
+            filerPorts.add(PortPair.reserve());
+            s3Ports.add(PortPair.reserve());
         }
     }
 
@@ -78,6 +82,11 @@ final class Cluster implements AutoCloseable {
         return "localhost:" + volumePorts.get(index).http();
     }
 
+    /** Returns an S3 gateway's host and port. */
+    String s3(int index) {
+        return "localhost:" + s3Ports.get(index).http();
+    }
+
     List<ServerAddress> masters() {
         return masterPorts.stream()
                 .map(ports -> ServerAddress.parse("localhost:" + ports.http()))
@@ -87,16 +96,22 @@ final class Cluster implements AutoCloseable {
     /** Starts all stopped processes without waiting for them. */
     void startAll() {
         for (int i = 0; i < SERVERS; i++) {
-            if (deployment == Deployment.THREE) {
-                start(
-                        "server" + i,
-                        "server",
+            if (deployment != Deployment.SIX) {
+                List<String> server = new ArrayList<>(List.of(
                         "-master.ip=localhost",
                         "-master.port=" + masterPorts.get(i).http(),
                         "-dir=./" + i,
                         "-volume.port=" + volumePorts.get(i).http(),
-                        "-master.peers=" + peers(),
-                        "-volume.preStopSeconds=0");
+                        "-master.peers=" + peers()));
+                server.addAll(
+                        deployment == Deployment.THREE
+                                ? List.of("-volume.preStopSeconds=0")
+                                : List.of(
+                                        "-s3",
+                                        "-s3.port=" + s3Ports.get(i).http(),
+                                        "-filer.port=" + filerPorts.get(i).http(),
+                                        "-master.defaultReplication=001"));
+                start("server" + i, "server", server.toArray(new String[0]));
             } else {
                 startMaster(i);
                 List<String> volume = new ArrayList<>(List.of(
@@ -128,7 +143,7 @@ final class Cluster implements AutoCloseable {
 
     /** Returns the process that hosts a master. */
     ManagedProcess masterProcess(int index) {
-        return processes.get((deployment == Deployment.THREE ? "server" : "master") + index);
+        return processes.get((deployment == Deployment.SIX ? "master" : "server") + index);
     }
 
     /** Kills all processes simultaneously. */
@@ -230,7 +245,7 @@ final class Cluster implements AutoCloseable {
     @Override
     public void close() {
         processes.values().forEach(ManagedProcess::close);
-        masterPorts.forEach(PortPair::close);
-        volumePorts.forEach(PortPair::close);
+        for (List<PortPair> ports : List.of(masterPorts, volumePorts, filerPorts, s3Ports))
+            ports.forEach(PortPair::close);
     }
 }

@@ -8,7 +8,10 @@ enum Deployment {
      */
     SIX("six", "six processes"),
     /** {@code weed server}: a master and a volume server share a process and are killed together. */
-    THREE("three", "three processes");
+    THREE("three", "three processes"),
+
+    /** {@code weed server -s3}: each process also has a filer and an S3 gateway. */
+    S3("s3", "three S3 nodes");
 
     final String argument;
     final String label;

@@ -5,6 +5,7 @@ import dev.kelpfs.benchmarks.runner.Medians;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.testkit.process.Signal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -68,7 +69,10 @@ public final class FailoverHarness {
         if (options.servers() > 0) {
             measureLarge();
         } else {
-            for (Deployment deployment : options.deployments()) measure(deployment);
+            for (Deployment deployment : options.deployments()) {
+                if (deployment == Deployment.S3) measureS3();
+                else measure(deployment);
+            }
             if (options.volumes() > 0) restart();
         }
         System.out.println("\n" + table.render() + "\n" + machineSpeed.render());
@@ -114,17 +118,44 @@ public final class FailoverHarness {
                         failure.medianMillis,
                         failure.maxMillis,
                         0);
-                table.row(
-                        label + ", lookups on a surviving master",
-                        Long.toString(results.lookups()),
-                        "",
-                        "",
-                        "",
-                        "0 failed",
-                        results.failedLookups() == 0 ? "0 failed" : results.failedLookups() + " FAILED");
-                failed |= results.failedLookups() > 0;
+                failureRow(label + ", lookups on a surviving master", results.lookups(), results.failedLookups());
             }
         }
+    }
+
+    private void measureS3() throws Exception {
+        String label = Deployment.S3.label;
+        try (TestDirectory directory = TestDirectory.create("bench-failover");
+                Cluster cluster = new Cluster(Deployment.S3, options.weed(), directory, client, 0);
+                S3Failovers failovers = new S3Failovers(cluster, client, ticker)) {
+            machineSpeed.measure();
+            S3Failovers.Requests requests = failovers.rollingRestart();
+            failureRow(label + ", writes during a rolling restart", requests.sent(), requests.failed());
+            row(
+                    label + ", any node killed, time to next write",
+                    failovers.measure(Signal.KILL, options.rounds()),
+                    500,
+                    2_000,
+                    0);
+            row(
+                    label + ", any node paused, time to next write",
+                    failovers.measure(Signal.STOP, options.rounds()),
+                    2_000,
+                    2_000,
+                    0);
+        }
+    }
+
+    private void failureRow(String label, long requests, long failures) {
+        table.row(
+                label,
+                Long.toString(requests),
+                "",
+                "",
+                "",
+                "0 failed",
+                failures == 0 ? "0 failed" : failures + " FAILED");
+        failed |= failures > 0;
     }
 
     private void measureLarge() throws Exception {
@@ -200,17 +231,7 @@ public final class FailoverHarness {
         long lookups = outages.stream().mapToLong(LargeCluster.Outage::lookups).sum();
         long lost =
                 outages.stream().mapToLong(LargeCluster.Outage::failedLookups).sum();
-        failed |= lost > 0;
-        if (lookups > 0) {
-            table.row(
-                    label + ", lookups during the outage",
-                    Long.toString(lookups),
-                    "",
-                    "",
-                    "",
-                    "0 failed",
-                    lost == 0 ? "0 failed" : lost + " FAILED");
-        }
+        if (lookups > 0) failureRow(label + ", lookups during the outage", lookups, lost);
     }
 
     private void metric(String label, double value, String unit, double limit) {

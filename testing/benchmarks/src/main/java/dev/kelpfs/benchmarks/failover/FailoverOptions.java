@@ -24,7 +24,7 @@ record FailoverOptions(
     /** Reads the options; throws {@link IllegalArgumentException} if one is invalid. */
     static FailoverOptions of(Options options) {
         int servers = options.number("servers", 0, 0, 10_000);
-        String form = options.choice("form", "both", "three", "six");
+        String form = options.choice("form", "all", "three", "six", "s3");
         return new FailoverOptions(
                 Options.weed(),
                 options.number("rounds", 30, 0, 1_000),
@@ -32,7 +32,7 @@ record FailoverOptions(
                 options.number("volumes", 1_000, servers, servers == 0 ? 10_000 : 10_000_000),
                 options.number("restarts", 3, 1, 100),
                 Stream.of(Deployment.values())
-                        .filter(each -> form.equals("both") || form.equals(each.argument))
+                        .filter(each -> form.equals("all") || form.equals(each.argument))
                         .toList(),
                 servers,
                 options.only("leader", "rack", "reconnect", "restart", "idle"));

@@ -37,6 +37,22 @@ final class TextClient implements AutoCloseable {
         return response.body();
     }
 
+    /**
+     * Sends a PUT request once.
+     *
+     * @throws IOException if the status is not 200, or the request times out
+     */
+    void put(String hostAndPath, String body, Duration timeout) throws IOException, InterruptedException {
+        HttpResponse<String> response = http.send(
+                HttpRequest.newBuilder(URI.create("http://" + hostAndPath))
+                        .PUT(HttpRequest.BodyPublishers.ofString(body))
+                        .timeout(timeout)
+                        .build(),
+                HttpResponse.BodyHandlers.ofString());
+        if (response.statusCode() != 200)
+            throw new IOException(hostAndPath + " returned " + response.statusCode() + " " + response.body());
+    }
+
     @Override
     public void close() {
         http.shutdownNow();
