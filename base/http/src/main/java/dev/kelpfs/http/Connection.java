@@ -340,6 +340,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
             if (head.decoderResult().isFailure())
                 throw RequestHeadValidator.undecodable(head.decoderResult().cause());
             requests++;
+            serverContext.requests.increment();
             long length = RequestHeadValidator.bodyLength(
                     head, serverContext.options().limits().maxHeaders());
             RequestTarget target = RequestTarget.parse(head.uri());

@@ -78,6 +78,11 @@ public final class HttpServer implements AutoCloseable {
         return server;
     }
 
+    /** Returns the number of requests received so far. */
+    public long requests() {
+        return serverContext.requests.sum();
+    }
+
     /** Returns the bound port, which is the assigned ephemeral port if the options specified 0. */
     public int port() {
         return portOf(listeners.get(0));

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -42,6 +43,9 @@ final class ServerContext {
 
     @GuardedBy("lock")
     private int connections;
+
+    /** The number of requests received. */
+    final LongAdder requests = new LongAdder();
 
     private volatile boolean draining;
     private volatile byte[] date;

@@ -3,6 +3,7 @@ package dev.kelpfs.serving;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.ClientTls;
+import dev.kelpfs.http.HttpServer;
 import dev.kelpfs.http.ListenAddresses;
 import java.io.IOException;
 import java.util.Deque;
@@ -28,6 +29,8 @@ public final class Server implements AutoCloseable {
     private final List<Runnable> onLeave;
     private final AtomicBoolean hasLeft = new AtomicBoolean();
     private final StopDeadline stop;
+    private final LoadBalancerDrain drain;
+    private final List<HttpServer> httpServers;
     private volatile boolean isClosed;
     /** Components to close, in reverse order of registration. */
     @GuardedBy("this")
@@ -43,6 +46,8 @@ public final class Server implements AutoCloseable {
         this.onReload = List.copyOf(built.onReload);
         this.onLeave = List.copyOf(built.onLeave);
         this.stop = built.stop;
+        this.drain = built.drain;
+        this.httpServers = List.copyOf(built.httpServers);
         this.components = built.components;
     }
 
@@ -132,7 +137,9 @@ public final class Server implements AutoCloseable {
      */
     public void leave() {
         stop.start();
-        if (hasLeft.compareAndSet(false, true)) onLeave.forEach(Runnable::run);
+        if (!hasLeft.compareAndSet(false, true)) return;
+        drain.begin();
+        onLeave.forEach(Runnable::run);
     }
 
     /**
@@ -141,11 +148,21 @@ public final class Server implements AutoCloseable {
      */
     @Override
     public synchronized void close() {
+        if (!isClosed) awaitDrain();
         isClosed = true;
         if (components.isEmpty()) return;
         stop.start();
         LOG.info("{} {} stopping", kind, address);
         closeAll(kind, components);
+    }
+
+    private void awaitDrain() {
+        try {
+            drain.await(
+                    () -> httpServers.stream().mapToLong(HttpServer::requests).sum());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static void closeAll(String kind, Deque<AutoCloseable> components) {

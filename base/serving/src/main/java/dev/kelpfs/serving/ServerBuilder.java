@@ -25,9 +25,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
@@ -59,6 +61,8 @@ public final class ServerBuilder {
     private String protocol = "HTTP";
 
     final StopDeadline stop;
+    final LoadBalancerDrain drain;
+    final List<HttpServer> httpServers = new ArrayList<>();
     /** Components whose ownership passes to the running server. */
     final Deque<AutoCloseable> components = new ArrayDeque<>();
 
@@ -72,6 +76,7 @@ public final class ServerBuilder {
         this.settings = settings;
         this.environment = environment;
         this.stop = new StopDeadline(environment.ticker());
+        this.drain = new LoadBalancerDrain(environment.ticker());
         this.access = new AccessControl(settings.security(), environment.clock());
         this.requestIds = new RequestIds(environment.clock(), environment.random());
         this.channels = addComponent(new RpcChannels(environment.rpc(), clientTls()));
@@ -215,6 +220,16 @@ public final class ServerBuilder {
         onLeave.add(action);
     }
 
+    /**
+     * Returns the check to run for each readiness probe. It also fails once the server has {@linkplain Server#leave
+     * left}, after which the ports stay open until load balancers have noticed.
+     *
+     * @param problem supplies the reason why the running server is not ready, or empty if it is
+     */
+    public Supplier<Optional<String>> readiness(Supplier<Optional<String>> problem) {
+        return () -> drain.probe(problem);
+    }
+
     /** Declares how long this server keeps serving after shutdown begins. The grace period is extended to cover it. */
     public void preStopDelay(Duration time) {
         stop.extendForDelay(time);
@@ -285,8 +300,10 @@ public final class ServerBuilder {
                 .withTls(environment.tls().http())
                 .withObserver(new RequestIdHeader(requestIds, ""))
                 .withAllowedOrigins(settings.security().origins()::contains);
-        return closeOnStop(
-                HttpServer.start(environment.http(), port.options.apply(options), access.guarded(kind, port.routes)));
+        HttpServer started =
+                HttpServer.start(environment.http(), port.options.apply(options), access.guarded(kind, port.routes));
+        httpServers.add(started);
+        return closeOnStop(started);
     }
 
     private int listenMetrics(String host, int port) throws IOException {
