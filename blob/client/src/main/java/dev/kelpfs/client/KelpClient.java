@@ -227,6 +227,11 @@ public final class KelpClient implements AutoCloseable {
         return locations.find(volume, TimeLimit.ofRead(options));
     }
 
+    /** Like {@link #locate}, but never blocks. Returns an empty list if the locations are not cached. */
+    public List<Location> locateCached(VolumeId volume) {
+        return locations.findCached(volume);
+    }
+
     /**
      * Returns the masters' settings.
      *

@@ -65,6 +65,11 @@ final class VolumeLocations {
         return inReadOrder(servers.isEmpty() ? query(volume, time) : servers);
     }
 
+    /** Like {@link #find}, but returns an empty list instead of querying the masters. */
+    List<Location> findCached(VolumeId volume) {
+        return inReadOrder(cached(volume));
+    }
+
     /** Queries the masters, bypassing cached locations that turned out to be stale. */
     List<Location> refresh(VolumeId volume, TimeLimit time) throws KelpException {
         return inReadOrder(query(volume, time));

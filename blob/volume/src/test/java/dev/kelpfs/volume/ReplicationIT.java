@@ -104,7 +104,8 @@ class ReplicationIT {
         memory.createDirectories(data);
         FaultyDisk disk = new FaultyDisk(memory, FaultPlan.NONE);
         second.close();
-        second = RunningServer.start(data, config -> config.withMasters(List.of(master.address())), disk);
+        second = RunningServer.start(
+                data, config -> config.with(VolumeServerConfig.MASTERS, List.of(master.address())), disk);
         second.allocate(3, "001", "");
         registerBothReplicas();
         // The first writes are sent as forms, and later ones as messages.

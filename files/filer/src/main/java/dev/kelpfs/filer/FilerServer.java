@@ -155,13 +155,8 @@ public final class FilerServer {
                 environment.ticker(),
                 NO_MESSAGES,
                 environment.tls().outgoing()));
-        ChunkStore chunks = new RecordedChunkStore(
-                new ClusterChunkStore(client),
-                local,
-                new PeerVolumes(client, connections, server.access(), environment.ticker()),
-                leases,
-                log,
-                store);
+        PeerVolumes peers = new PeerVolumes(client, connections, server.access(), environment.ticker());
+        ChunkStore chunks = new RecordedChunkStore(new ClusterChunkStore(client), local, peers, leases, log, store);
         PathPlacement placement = new PathPlacement(rules, buckets::of, config.get(FilerConfig.PLACEMENT));
         Namespace namespace = server.addComponent(Namespace.open(
                 store,
@@ -222,7 +217,7 @@ public final class FilerServer {
         Supplier<Optional<String>> readiness = () ->
                 store.problem().or(() -> group.flatMap(FilerGroup::diskProblem)).or(cluster);
         FilerRoutes.Parts parts = new FilerRoutes.Parts(
-                readiness,
+                server.readiness(readiness),
                 namespace,
                 files,
                 reader,
@@ -282,6 +277,7 @@ public final class FilerServer {
                 log,
                 reader,
                 local,
+                peers,
                 remote,
                 files,
                 manifestWriter,

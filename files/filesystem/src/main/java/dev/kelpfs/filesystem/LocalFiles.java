@@ -1,21 +1,28 @@
 package dev.kelpfs.filesystem;
 
 import dev.kelpfs.chunks.ChunkReader;
+import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.LocalVolumes;
 import dev.kelpfs.filesystem.data.ManifestWriter;
+import dev.kelpfs.filesystem.data.PeerVolumes;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
+import dev.kelpfs.http.BlockingHandler;
+import dev.kelpfs.http.Exchange;
+import dev.kelpfs.http.Response;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.wire.filer.Entry;
+import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +30,7 @@ import java.util.function.Supplier;
  *
  * @param log the change log
  * @param local the in-process volume server, if any
+ * @param peers the other volume servers
  * @param remote fetches file content from remote storage
  * @param manifestWriter must be called for entries with many chunks
  * @param buckets the directory that holds the buckets
@@ -34,6 +42,7 @@ public record LocalFiles(
         ChangeLog log,
         ChunkReader reader,
         Optional<LocalVolumes> local,
+        PeerVolumes peers,
         RemoteFiles remote,
         FileWriter writer,
         ManifestWriter manifestWriter,
@@ -47,6 +56,7 @@ public record LocalFiles(
                 log,
                 reader,
                 local,
+                peers,
                 remote,
                 writer.encrypting(),
                 manifestWriter,
@@ -78,6 +88,18 @@ public record LocalFiles(
     /** Runs a request without read barriers, after {@link #whenCurrent} has succeeded. */
     public <T> T assumingCurrent(Callable<T> request) throws Exception {
         return log.assumingCurrent(request::call);
+    }
+
+    /**
+     * Reads a small chunk on a request's event loop, from this process or else from another volume server.
+     *
+     * @param responder builds the response and takes ownership of the data; returning empty defers to {@code fallback}
+     * @param fallback handles the request if the data is not readily available
+     */
+    public void readNow(
+            Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> responder, BlockingHandler fallback) {
+        if (local.isPresent() && local.get().hosts(id.volume())) local.get().read(exchange, id, responder, fallback);
+        else peers.read(exchange, id, responder, fallback);
     }
 
     /** Looks up an entry without blocking, for use on event loops. Returns empty if it is not immediately available. */

@@ -288,14 +288,14 @@ public final class S3Server implements AutoCloseable {
                 .keyUsage()
                 .startFlushing(server.address().http(), server.environment().ticker()));
         S3Gateway gateway = new S3Gateway(identities, services, authenticator, access, cors, handlers);
-        Optional<SmallRequests.InProcessStorage> memory = localFiles.flatMap(local -> local.local()
-                .map(volumes -> new SmallRequests.InProcessStorage(local, volumes, config.get(S3Config.HOSTS), tree)));
-        BlockingHandler all =
-                new MinioPaths(tree, config.get(S3Config.HOSTS), request -> ready(files, readiness), gateway);
+        Optional<SmallRequests.InProcessStorage> memory =
+                localFiles.map(local -> new SmallRequests.InProcessStorage(local, config.get(S3Config.HOSTS), tree));
+        Supplier<Optional<String>> probe = server.readiness(readiness);
+        BlockingHandler all = new MinioPaths(tree, config.get(S3Config.HOSTS), request -> ready(files, probe), gateway);
         Routes.Builder routes =
                 Routes.builder().fallback(new SmallRequests(all, limits, config.get(S3Config.PROXIES), memory));
         HEALTH.forEach(path -> routes.get(path, exchange -> exchange.respond(Response.of(200))));
-        routes.get("/readyz", EventLoopHandler.blocking(request -> ready(files, readiness)));
+        routes.get("/readyz", EventLoopHandler.blocking(request -> ready(files, probe)));
         for (String bucket : config.get(S3Config.BUCKETS)) buckets.createIfMissing(bucket);
         listen(server, config, new RequestObserver(server.requestIds(), limits, accessLogs), routes.build());
         // Added last so that the notification streams close before the listeners, which wait for open responses.

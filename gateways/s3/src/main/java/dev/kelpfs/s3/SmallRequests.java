@@ -6,7 +6,6 @@ import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.MemoryReads;
 import dev.kelpfs.filesystem.MemoryReads.SmallFile;
 import dev.kelpfs.filesystem.MemoryReads.WouldBlockException;
-import dev.kelpfs.filesystem.data.LocalVolumes;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Exchange;
@@ -35,8 +34,8 @@ record SmallRequests(
     private static final int MAX_BUFFERED_BYTES = 64 << 10;
     private static final int OK = 200;
 
-    /** The in-process filer and volume server that make event-loop reads possible. */
-    record InProcessStorage(LocalFiles files, LocalVolumes volumes, BucketHosts hosts, ObjectTree objects) {
+    /** The in-process filer that makes event-loop reads possible. */
+    record InProcessStorage(LocalFiles files, BucketHosts hosts, ObjectTree objects) {
         /** Returns the in-memory read context, or empty if the object's entry is not in memory. */
         Optional<MemoryReads> reads(Request request) throws IOException {
             try {
@@ -90,7 +89,7 @@ record SmallRequests(
     private void read(Exchange exchange, BlockingHandler fallback) throws Exception {
         InProcessStorage storage = memory.orElseThrow();
         Optional<MemoryReads> reads = storage.reads(exchange.request());
-        if (reads.isEmpty() || !respond(exchange, reads.get(), storage.volumes())) exchange.offload(fallback);
+        if (reads.isEmpty() || !respond(exchange, reads.get(), storage.files())) exchange.offload(fallback);
     }
 
     private void handleCollected(Exchange exchange) {
@@ -118,7 +117,7 @@ record SmallRequests(
         return isSimple && request.method().equals(HttpMethod.GET) && request.contentLength() == 0;
     }
 
-    private boolean respond(Exchange exchange, MemoryReads reads, LocalVolumes volumes) throws Exception {
+    private boolean respond(Exchange exchange, MemoryReads reads, LocalFiles files) throws Exception {
         Response response;
         try {
             response = reads.during(() -> gateway.handle(exchange.request()));
@@ -129,7 +128,7 @@ record SmallRequests(
         Optional<SmallFile> file = response.status() == OK ? reads.file() : Optional.empty();
         if (file.isEmpty()) exchange.respond(response);
         else
-            volumes.read(
+            files.readNow(
                     exchange,
                     file.get().id(),
                     data -> withBody(response, data, file.get().bytes()),

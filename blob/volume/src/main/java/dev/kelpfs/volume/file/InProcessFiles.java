@@ -152,6 +152,11 @@ public final class InProcessFiles {
         }
     }
 
+    /** Returns whether a volume is mounted on this server. */
+    public boolean hosts(VolumeId volume) {
+        return store.volume(volume).isPresent();
+    }
+
     /** Returns whether no mounted volume has an intact record of the file, live or deleted. Reads the record. */
     public boolean hasLost(FileId id) throws IOException {
         Optional<Volume> volume = store.volume(id.volume());

@@ -63,6 +63,11 @@ public final class LocalVolumes {
         return server.offered(InProcessFiles.class).map(files -> new LocalVolumes(server, files));
     }
 
+    /** Returns whether a volume is mounted on this server. */
+    public boolean hosts(VolumeId volume) {
+        return files.hosts(volume);
+    }
+
     /**
      * Reads a small file on the request's event loop.
      *

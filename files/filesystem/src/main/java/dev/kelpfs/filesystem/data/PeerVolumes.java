@@ -8,6 +8,9 @@ import dev.kelpfs.client.Location;
 import dev.kelpfs.client.UnresponsiveServers;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.http.BlockingHandler;
+import dev.kelpfs.http.Exchange;
+import dev.kelpfs.http.Response;
 import dev.kelpfs.http.client.PeerClient;
 import dev.kelpfs.http.client.PeerClient.PeerException;
 import dev.kelpfs.http.client.PeerFailure;
@@ -15,6 +18,7 @@ import dev.kelpfs.http.client.PeerOutcome;
 import dev.kelpfs.http.client.PeerRequest;
 import dev.kelpfs.http.client.PeerResponse;
 import dev.kelpfs.serving.AccessControl;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.ByteArrayInputStream;
@@ -28,11 +32,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
 
 /**
  * Stores and reads chunks on remote volume servers using the server's own HTTP client, which is cheaper than the client
  * library. Each request is sent once, to a single server. Failures are left to the caller, which turns to other
- * servers. Thread-safe; all calls block.
+ * servers. Thread-safe; calls block unless noted.
  */
 public final class PeerVolumes {
     /**
@@ -128,30 +133,58 @@ public final class PeerVolumes {
      */
     Optional<InputStream> open(FileId id, long offset, long length) throws IOException {
         if (length > MAX_READ_BYTES || needsMasterTokens) return Optional.empty();
-        List<Location> servers = cluster.locate(id.volume());
-        if (servers.isEmpty()) return Optional.empty();
-        String server = unresponsiveForReads.deprioritize(servers).getFirst().url();
-        if (unresponsiveForReads.contains(server)) return Optional.empty();
-        PeerRequest request = PeerRequest.of(HttpMethod.GET, server, "/" + id + "?readDeleted=true")
-                .withTimeout(servers.size() > 1 ? REPLICATED_READ_TIMEOUT : READ_TIMEOUT)
-                .header("Range", "bytes=" + offset + "-" + (offset + length - 1));
-        if (access.volumeReads().isSet()) {
-            request = request.header(
-                    "Authorization", "Bearer " + access.volumeReads().sign(id.toString()));
-        }
-        try (PeerResponse response = peers.open(request)) {
+        Optional<PeerRequest> request = readRequest(id, cluster.locate(id.volume()));
+        if (request.isEmpty()) return Optional.empty();
+        try (PeerResponse response =
+                peers.open(request.get().header("Range", "bytes=" + offset + "-" + (offset + length - 1)))) {
             if (response.status() == UNAUTHORIZED && !access.volumeReads().isSet()) needsMasterTokens = true;
             boolean isPart = response.status() == PARTIAL || (response.status() == OK && offset == 0);
             return isPart ? read(response, (int) length) : Optional.empty();
         } catch (PeerException e) {
             if (e.kind() != PeerFailure.TIMEOUT) return Optional.empty();
-            unresponsiveForReads.add(server);
+            unresponsiveForReads.add(request.get().peer());
             // Ends once every replica has timed out.
             return open(id, offset, length);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading " + id);
         }
+    }
+
+    /**
+     * Reads a whole chunk of at most 64 KiB on a request's event loop, without blocking.
+     *
+     * @param responder builds the response and takes ownership of the data; returning empty defers to {@code fallback}
+     * @param fallback handles the request unless the first server returns the chunk
+     */
+    public void read(
+            Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> responder, BlockingHandler fallback) {
+        Optional<PeerRequest> request =
+                needsMasterTokens ? Optional.empty() : readRequest(id, cluster.locateCached(id.volume()));
+        if (request.isEmpty()) {
+            exchange.offload(fallback);
+            return;
+        }
+        peers.send(request.get(), outcome -> {
+            if (outcome instanceof PeerOutcome.Failed failed && failed.kind() == PeerFailure.TIMEOUT)
+                unresponsiveForReads.add(request.get().peer());
+            Optional<Response> response = outcome instanceof PeerOutcome.Responded chunk && chunk.status() == OK
+                    ? responder.apply(Unpooled.wrappedBuffer(chunk.body()))
+                    : Optional.empty();
+            response.ifPresentOrElse(exchange::respond, () -> exchange.offload(fallback));
+        });
+    }
+
+    /** Returns the request for a chunk, or empty if none of its servers is responsive. */
+    private Optional<PeerRequest> readRequest(FileId id, List<Location> servers) {
+        if (servers.isEmpty()) return Optional.empty();
+        String server = unresponsiveForReads.deprioritize(servers).getFirst().url();
+        if (unresponsiveForReads.contains(server)) return Optional.empty();
+        PeerRequest request = PeerRequest.of(HttpMethod.GET, server, "/" + id + "?readDeleted=true")
+                .withTimeout(servers.size() > 1 ? REPLICATED_READ_TIMEOUT : READ_TIMEOUT);
+        if (!access.volumeReads().isSet()) return Optional.of(request);
+        return Optional.of(
+                request.header("Authorization", "Bearer " + access.volumeReads().sign(id.toString())));
     }
 
     /**
