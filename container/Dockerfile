@@ -6,6 +6,7 @@ RUN mvn -B -ntp -pl :kelp-cli -am -Dmaven.test.skip=true package
 
 FROM eclipse-temurin:25-jre
 COPY weed /opt/kelp/weed
+COPY launcher /opt/kelp/launcher
 COPY --from=build /src/tools/cli/target/dist /opt/kelp/dist
 ENV KELP_DIST=/opt/kelp/dist
 # These caches halve startup time. A command that prints its usage exits with 2.

@@ -263,7 +263,8 @@ class TroubleshootingTest {
     @Test
     void pageHasNoStaleMessages() throws IOException {
         List<Message> all = new ArrayList<>(MESSAGES);
-        all.add(new Message("weed", Files.readString(SourceTree.ROOT.resolve("weed")), false));
+        for (String script : List.of("weed", "launcher/build"))
+            all.add(new Message(script, Files.readString(SourceTree.ROOT.resolve(script)), false));
         assertThat(ROWS.stream()
                         .filter(words -> !THIRD_PARTY_MESSAGES.contains(words)
                                 && all.stream().noneMatch(message -> message.has(words))))

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +38,10 @@ class LauncherIT {
     void setUp() throws IOException {
         root = Files.createDirectories(directory.resolve("a checkout"));
         Files.copy(Path.of("../../weed"), root.resolve("weed"));
+        Path launcher = Files.createDirectory(root.resolve("launcher"));
+        try (Stream<Path> files = Files.list(Path.of("../../launcher"))) {
+            for (Path file : files.toList()) Files.copy(file, launcher.resolve(file.getFileName()));
+        }
         Files.createDirectories(root.resolve("tools/cli/src/main"));
         Files.writeString(root.resolve("pom.xml"), "<project/>");
         Files.writeString(root.resolve("tools/cli/pom.xml"), "<project/>");
@@ -51,7 +56,7 @@ class LauncherIT {
                 esac
                 echo "pid $$"
                 echo "locale ${LC_ALL:-}"
-                for a; do echo "arg $a"; done
+                for a; do case $a in @*) sed -n 's/^-/arg -/p' "${a#@}" ;; *) echo "arg $a" ;; esac; done
                 exit "${JAVA_EXIT:-0}"
                 """);
         tools = Files.createDirectories(directory.resolve("tools"));
@@ -244,6 +249,17 @@ class LauncherIT {
         assertThat(trace()).containsExactly("trained");
         assertThat(run(Map.of("KELP_DIST", dist().toString()), "server").output())
                 .as("an older cache does not match this jar")
+                .doesNotContain("AOTCache");
+    }
+
+    @Test
+    void changedOptionsApplyAndInvalidateTheCache() throws Exception {
+        String dist = dist().toString();
+        assertThat(run(Map.of("KELP_DIST", dist, "KELP_AOT", "make"), "server").output())
+                .contains("-XX:AOTCache=");
+        Files.writeString(root.resolve("launcher/jvm.options"), "-Xss2m\n", StandardOpenOption.APPEND);
+        assertThat(run(Map.of("KELP_DIST", dist), "server").output())
+                .contains("arg -Xss2m")
                 .doesNotContain("AOTCache");
     }
 
