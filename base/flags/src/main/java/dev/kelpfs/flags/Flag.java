@@ -10,7 +10,20 @@ import java.util.Locale;
  * @param help the description shown in usage output
  */
 public record Flag(
-        String name, FlagType type, String defaultText, String help, FeatureStatus support, FlagSecrecy secrecy) {
+        String name, FlagType type, String defaultText, String help, FeatureStatus support, Secrecy secrecy) {
+    /** Controls whether a server exposes a flag's value to administrators. */
+    public enum Secrecy {
+        /**
+         * Not explicitly classified, so the value is exposed. A test fails if such a flag has a name that suggests a
+         * secret.
+         */
+        UNDECIDED,
+        /** Exposed even though the name suggests a secret, because the value is only a file name or a number. */
+        OPEN,
+        /** The value is redacted; administrators only see whether the flag is set. */
+        SECRET
+    }
+
     public Flag {
         try {
             type.check(defaultText);
@@ -21,7 +34,7 @@ public record Flag(
     }
 
     public Flag(String name, FlagType type, String defaultText, String help, FeatureStatus support) {
-        this(name, type, defaultText, help, support, FlagSecrecy.UNDECIDED);
+        this(name, type, defaultText, help, support, Secrecy.UNDECIDED);
     }
 
     public static Flag text(String name, String defaultText, String help) {
@@ -77,12 +90,12 @@ public record Flag(
 
     /** Returns a copy whose value is redacted when displayed. */
     public Flag secret() {
-        return new Flag(name, type, defaultText, help, support, FlagSecrecy.SECRET);
+        return new Flag(name, type, defaultText, help, support, Secrecy.SECRET);
     }
 
     /** Returns a copy whose value may be displayed even though its name suggests a secret. */
     public Flag notSecret() {
-        return new Flag(name, type, defaultText, help, support, FlagSecrecy.OPEN);
+        return new Flag(name, type, defaultText, help, support, Secrecy.OPEN);
     }
 
     /** Returns a copy with a different name; {@code server} uses this to rename its components' flags. */

@@ -9,6 +9,14 @@ import java.util.regex.Pattern;
 
 /** The value and origin of every flag in a table. Immutable. */
 public final class FlagValues {
+    /**
+     * A flag value that is safe to display.
+     *
+     * @param value the value, or {@code set} in place of a secret
+     * @param defaultText the default value
+     */
+    public record Displayed(String name, String value, String defaultText, FlagValues.Origin origin) {}
+
     /** The source of a value, in descending order of precedence. */
     public enum Origin {
         COMMAND_LINE,
@@ -109,17 +117,17 @@ public final class FlagValues {
     }
 
     /** Returns all flags sorted by name, with secrets redacted for display to other users. */
-    public List<DisplayedFlag> displayValues() {
-        List<DisplayedFlag> displayValues = new ArrayList<>();
+    public List<Displayed> displayValues() {
+        List<Displayed> displayValues = new ArrayList<>();
         for (Flag flag : table.flags()) {
             Value value = explicitValues.get(flag.name());
             String text = value == null || sameSwitch(flag, value) ? flag.defaultText() : value.text();
             boolean isHidden = value != null
                     && !text.isEmpty()
-                    && (flag.secrecy() == FlagSecrecy.SECRET
+                    && (flag.secrecy() == Flag.Secrecy.SECRET
                             || CREDENTIALS.matcher(text).find());
             displayValues.add(
-                    new DisplayedFlag(flag.name(), isHidden ? "set" : text, flag.defaultText(), origin(flag.name())));
+                    new Displayed(flag.name(), isHidden ? "set" : text, flag.defaultText(), origin(flag.name())));
         }
         return displayValues;
     }

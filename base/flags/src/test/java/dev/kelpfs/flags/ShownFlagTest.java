@@ -22,10 +22,10 @@ class ShownFlagTest {
                 .read(List.of("-password=x", "-queue=amqp://me:x@host/", "-on=1"));
         assertThat(((ParseResult.Parsed) read).values().displayValues())
                 .containsExactly(
-                        new DisplayedFlag("on", "true", "true", Origin.COMMAND_LINE),
-                        new DisplayedFlag("other", "", "", Origin.DEFAULT),
-                        new DisplayedFlag("password", "set", "", Origin.COMMAND_LINE),
-                        new DisplayedFlag("port", "81", "80", Origin.ENVIRONMENT),
-                        new DisplayedFlag("queue", "set", "", Origin.COMMAND_LINE));
+                        new FlagValues.Displayed("on", "true", "true", Origin.COMMAND_LINE),
+                        new FlagValues.Displayed("other", "", "", Origin.DEFAULT),
+                        new FlagValues.Displayed("password", "set", "", Origin.COMMAND_LINE),
+                        new FlagValues.Displayed("port", "81", "80", Origin.ENVIRONMENT),
+                        new FlagValues.Displayed("queue", "set", "", Origin.COMMAND_LINE));
     }
 }

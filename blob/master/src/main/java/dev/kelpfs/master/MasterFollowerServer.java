@@ -1,5 +1,6 @@
 package dev.kelpfs.master;
 
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.master.followerserver.FollowerVolumeMap;
 import dev.kelpfs.master.http.MasterFollowerRoutes;
@@ -7,13 +8,28 @@ import dev.kelpfs.master.rpc.MasterFollowerService;
 import dev.kelpfs.serving.RequestIdHeader;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
+import dev.kelpfs.serving.ServerSettings;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The {@code master.follower} server, which serves lookups from the locations streamed by the leader. It keeps no state
  * on disk and does not vote.
  */
 public final class MasterFollowerServer {
+    /**
+     * The settings of {@code master.follower}. Source: docs/protocol/command-line.md, weed master.follower.
+     *
+     * @param masters the masters to follow; one is sufficient, but listing all is recommended
+     */
+    public record Config(ServerSettings server, List<ServerAddress> masters) {
+        public Config {
+            masters = List.copyOf(masters);
+            if (masters.isEmpty())
+                throw new IllegalArgumentException("master.follower requires at least one master address");
+        }
+    }
+
     private MasterFollowerServer() {}
 
     /**
@@ -21,7 +37,7 @@ public final class MasterFollowerServer {
      *
      * @throws IOException if a port cannot be bound; the message includes the port
      */
-    public static Server start(MasterFollowerConfig config, ServerEnvironment environment) throws IOException {
+    public static Server start(Config config, ServerEnvironment environment) throws IOException {
         return Server.start("master.follower", config.server(), environment, server -> {
             TokenKey writeTokens = server.access().volumeWrites();
             FollowerVolumeMap volumes = server.addComponent(FollowerVolumeMap.follow(

@@ -56,7 +56,7 @@ class MasterFollowerServerIT {
     private Server follower(ThreeMasters masters) throws IOException {
         List<ServerAddress> all = List.of(masters.address(0), masters.address(1), masters.address(2));
         return MasterFollowerServer.start(
-                new MasterFollowerConfig(new ServerSettings(HOST, Listeners.ephemeral(HOST)), all),
+                new MasterFollowerServer.Config(new ServerSettings(HOST, Listeners.ephemeral(HOST)), all),
                 new ServerEnvironment(
                         InstantSource.system(),
                         ticker,

@@ -3,7 +3,7 @@ package dev.kelpfs.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.flags.FlagSecrecy;
+import dev.kelpfs.flags.Flag;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ class FlagSecrecyTest {
         List<String> undecided = Commands.all().stream()
                 .filter(Command::isSupported)
                 .flatMap(command -> command.flags().flags().stream()
-                        .filter(flag -> flag.secrecy() == FlagSecrecy.UNDECIDED
+                        .filter(flag -> flag.secrecy() == Flag.Secrecy.UNDECIDED
                                 && SECRET_LIKE_NAME.matcher(flag.name()).find())
                         .map(flag -> "weed " + command.name() + " -" + flag.name()))
                 .toList();
@@ -28,7 +28,7 @@ class FlagSecrecyTest {
         assertThat(Commands.all().stream()
                         .filter(command -> command.name().equals("server"))
                         .flatMap(command -> command.flags().flags().stream())
-                        .filter(flag -> flag.secrecy() == FlagSecrecy.SECRET))
+                        .filter(flag -> flag.secrecy() == Flag.Secrecy.SECRET))
                 .isNotEmpty();
     }
 }

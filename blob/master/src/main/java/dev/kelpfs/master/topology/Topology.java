@@ -443,7 +443,7 @@ final class Topology {
         for (TopologyVolume volume : changedVolumes) {
             if (snapshot.ecLocations.containsKey(volume.id)) changedEcVolumes.add(volume.id.bits());
             boolean wasReopening = volume.isReopening;
-            Writability now = volume.evaluateWritability(settings, nowNanos);
+            Layout.Writability now = volume.evaluateWritability(settings, nowNanos);
             if (volume.isReopening) reopening.add(volume);
             else if (wasReopening) reopening.remove(volume);
             Layout layout = layout(volume.key());
@@ -451,7 +451,7 @@ final class Topology {
             if (isNew) layout.volumes.put(volume.id.bits(), volume);
             boolean changed = isNew || !now.getClass().equals(volume.writability.getClass());
             volume.writability = now;
-            if (!(now instanceof Writability.Writable)) {
+            if (!(now instanceof Layout.Writability.Writable)) {
                 layout.withdraw(volume);
             } else if (volume.writableVolume == null || volume.isStale) {
                 layout.publish(volume, shared);

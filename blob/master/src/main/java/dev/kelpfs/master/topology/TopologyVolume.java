@@ -21,7 +21,7 @@ final class TopologyVolume {
     /** Replicas in insertion order. An immutable list, because most volumes have only one or two. */
     List<Replica> replicas = List.of();
     /** The result of the last writability evaluation. */
-    Writability writability = new Writability.Blocked("not evaluated yet");
+    Layout.Writability writability = new Layout.Writability.Blocked("not evaluated yet");
     /** The entry published by the volume's layout; null while the volume is not writable. */
     @Nullable
     WritableVolume writableVolume;
@@ -118,35 +118,35 @@ final class TopologyVolume {
     }
 
     /** Evaluates whether the volume is currently writable. */
-    Writability evaluateWritability(TopologySettings settings, long nowNanos) {
+    Layout.Writability evaluateWritability(TopologySettings settings, long nowNanos) {
         isReopening = false;
         String defect = defect(settings);
-        if (!defect.isEmpty()) return new Writability.Blocked(defect);
-        if (excludedFromAssignment) return new Writability.Blocked("is being vacuumed");
+        if (!defect.isEmpty()) return new Layout.Writability.Blocked(defect);
+        if (excludedFromAssignment) return new Layout.Writability.Blocked("is being vacuumed");
         for (Replica replica : replicas) {
             Node node = replica.node;
-            if (replica.readOnly) return new Writability.Blocked("read-only on " + node.id);
-            if (replica.missingFromReport) return new Writability.Blocked("not reported by " + node.id);
-            if (!replica.inRegistry) return new Writability.Blocked("not yet in the registry for " + node.id);
+            if (replica.readOnly) return new Layout.Writability.Blocked("read-only on " + node.id);
+            if (replica.missingFromReport) return new Layout.Writability.Blocked("not reported by " + node.id);
+            if (!replica.inRegistry) return new Layout.Writability.Blocked("not yet in the registry for " + node.id);
             if (!node.isAssignable()) {
-                return new Writability.Blocked(
+                return new Layout.Writability.Blocked(
                         node.silent ? node.id + " is silent" : node.id + ": " + node.unassignableReason);
             }
         }
         return evaluateSize(settings, nowNanos);
     }
 
-    private Writability evaluateSize(TopologySettings settings, long nowNanos) {
+    private Layout.Writability evaluateSize(TopologySettings settings, long nowNanos) {
         boolean full = load.estimateBytes() >= settings.sizeLimitBytes()
                 || replicas.stream().anyMatch(replica -> replica.isFull(settings.sizeLimitBytes()));
         if (full) {
             if (!wasFull) fullSinceNanos = nowNanos;
             wasFull = true;
-            return new Writability.Full("full");
+            return new Layout.Writability.Full("full");
         }
         isReopening = wasFull && nowNanos - fullSinceNanos < REOPEN_DELAY_NANOS;
-        if (isReopening) return new Writability.Full("recently full");
+        if (isReopening) return new Layout.Writability.Full("recently full");
         wasFull = false;
-        return Writability.WRITABLE;
+        return Layout.Writability.WRITABLE;
     }
 }

@@ -74,7 +74,7 @@ final class ExportRun {
         try {
             NeedleMetadata metadata = record.metadata();
             if (!selection.matches(metadata)) return;
-            sink.accept(new ExportedFile(scan.name().id(), record, metadata));
+            sink.accept(new ExportSink.ExportedFile(scan.name().id(), record, metadata));
             exported++;
             if (isArchive && metadata.isManifest()) {
                 chunked++;

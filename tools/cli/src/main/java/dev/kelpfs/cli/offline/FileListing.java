@@ -33,7 +33,7 @@ final class FileListing implements ExportSink {
     }
 
     @Override
-    public void accept(ExportedFile file) throws IOException {
+    public void accept(ExportSink.ExportedFile file) throws IOException {
         out.println(
                 switch (format) {
                     case TEXT -> text(file);
@@ -43,7 +43,7 @@ final class FileListing implements ExportSink {
             throw new IOException("failed to write to stdout");
     }
 
-    private String text(ExportedFile file) {
+    private String text(ExportSink.ExportedFile file) {
         NeedleMetadata metadata = file.metadata();
         ScannedRecord record = file.record();
         return String.join(
@@ -75,7 +75,7 @@ final class FileListing implements ExportSink {
                 : LOCAL_TIME.format(Instant.ofEpochSecond(seconds).atZone(zone));
     }
 
-    private static String json(ExportedFile file) {
+    private static String json(ExportSink.ExportedFile file) {
         NeedleMetadata metadata = file.metadata();
         return JsonObject.of(json -> {
             json.put("key", file.id().toString());

@@ -17,13 +17,13 @@ final class TarExport implements ExportSink {
     }
 
     @Override
-    public void accept(ExportedFile file) throws IOException {
+    public void accept(ExportSink.ExportedFile file) throws IOException {
         NeedleMetadata metadata = file.record().verify();
         tar.begin(name(file, metadata), metadata.dataBytes(), metadata.lastModifiedEpochSeconds());
         file.record().readData(metadata.dataBytes(), this::write);
     }
 
-    private String name(ExportedFile file, NeedleMetadata metadata) {
+    private String name(ExportSink.ExportedFile file, NeedleMetadata metadata) {
         String name = ArchiveNames.safe(template.name(new FileNameTemplate.Values(
                 Long.toUnsignedString(file.record().key().bits()),
                 metadata.name(),

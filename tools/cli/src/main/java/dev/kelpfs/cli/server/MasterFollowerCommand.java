@@ -4,7 +4,6 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.SettingSource;
-import dev.kelpfs.master.MasterFollowerConfig;
 import dev.kelpfs.master.MasterFollowerServer;
 import java.util.List;
 import java.util.OptionalInt;
@@ -41,17 +40,17 @@ public final class MasterFollowerCommand {
     private MasterFollowerCommand() {}
 
     private static List<Component> components(ServerSetup setup) throws StartException {
-        MasterFollowerConfig config = config(setup);
+        MasterFollowerServer.Config config = config(setup);
         return List.of(new Component(
                 COMMAND.name(), ROLE, context -> MasterFollowerServer.start(config, context.environment())));
     }
 
-    static MasterFollowerConfig config(ServerSetup setup) throws StartException {
+    static MasterFollowerServer.Config config(ServerSetup setup) throws StartException {
         SettingSource flags = setup.flags();
         String ip =
                 HostAddresses.reachable(flags.text("ip.bind"), setup.context().detectedHost());
         String bind = flags.text("ip.bind").isEmpty() ? ip : flags.text("ip.bind");
-        return new MasterFollowerConfig(
+        return new MasterFollowerServer.Config(
                 new HostAddresses(ip, bind, bind).settings(flags, OptionalInt.empty(), setup.security()),
                 setup.requiredAddresses(setup.masterFlag("masters"), "master"));
     }

@@ -2,8 +2,8 @@ package dev.kelpfs.cli.server;
 
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.core.KelpVersion;
-import dev.kelpfs.flags.DisplayedFlag;
 import dev.kelpfs.flags.FlagTable;
+import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.flags.FlagValues.Origin;
 import dev.kelpfs.rpc.ProcessFlags;
 import java.util.List;
@@ -21,7 +21,7 @@ final class ReportedFlags {
                         .map(start -> Long.toString(start.toEpochMilli()))
                         .orElse("0");
         // The global and command flags may both include the options file flag; report it only once.
-        Stream<DisplayedFlag> global = invocation.global().displayValues().stream()
+        Stream<FlagValues.Displayed> global = invocation.global().displayValues().stream()
                 .filter(flag -> !flag.name().equals(FlagTable.OPTIONS));
         List<ProcessFlags.Value> values = Stream.concat(invocation.flags().displayValues().stream(), global)
                 .map(flag -> new ProcessFlags.Value(flag.name(), flag.value(), flag.defaultText(), text(flag.origin())))

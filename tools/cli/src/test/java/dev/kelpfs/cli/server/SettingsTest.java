@@ -21,7 +21,7 @@ import dev.kelpfs.flags.ParseResult;
 import dev.kelpfs.flags.Setting;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.master.MasterConfig;
-import dev.kelpfs.master.MasterFollowerConfig;
+import dev.kelpfs.master.MasterFollowerServer;
 import dev.kelpfs.master.PeerSettings;
 import dev.kelpfs.master.repair.EncodingSettings;
 import dev.kelpfs.master.repair.RepairSettings;
@@ -149,7 +149,7 @@ class SettingsTest {
     @Test
     void masterFollowerUsesOwnPortsAndGivenMasters() throws StartException {
         assertThat(follower())
-                .isEqualTo(new MasterFollowerConfig(
+                .isEqualTo(new MasterFollowerServer.Config(
                         new ServerSettings("10.0.0.7", Listeners.on("10.0.0.7", 9334)),
                         List.of(ServerAddress.of("localhost", 9333))));
         List<ServerAddress> two = List.of(ServerAddress.of("a", 1), ServerAddress.of("b", 2));
@@ -170,7 +170,7 @@ class SettingsTest {
         assertThat(follower().server().security().whiteList()).containsExactly("10.0.0.0/8");
     }
 
-    private MasterFollowerConfig follower(String... arguments) throws StartException {
+    private MasterFollowerServer.Config follower(String... arguments) throws StartException {
         return MasterFollowerCommand.config(new ServerSetup(
                 invocation(MasterFollowerCommand.COMMAND, arguments), Configuration.of(world.environment)));
     }

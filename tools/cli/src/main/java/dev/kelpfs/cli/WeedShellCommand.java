@@ -1,4 +1,4 @@
-package dev.kelpfs.cli.shell;
+package dev.kelpfs.cli;
 
 import dev.kelpfs.admin.Admin;
 import dev.kelpfs.cli.command.Command;
@@ -29,11 +29,11 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /** The {@code weed shell} command. Source: docs/protocol/command-line.md, Other commands. */
-public final class WeedShellCommand {
+final class WeedShellCommand {
     private static final String DEFAULT_MASTER = "localhost:9333";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    public static final Command COMMAND = Command.named("shell", "run the interactive admin shell")
+    static final Command COMMAND = Command.named("shell", "run the interactive admin shell")
             .example("-master=localhost:9333")
             .description("""
                 On a terminal, shows a prompt with tab completion and history; "help" lists the commands.

@@ -1,11 +1,10 @@
-package dev.kelpfs.cli.scaffold;
+package dev.kelpfs.cli.configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.ExitCode;
-import dev.kelpfs.cli.configuration.ConfigurationKeys;
 import dev.kelpfs.console.provider.ProviderLogin;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationDirectory;
