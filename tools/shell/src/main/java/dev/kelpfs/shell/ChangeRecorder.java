@@ -4,13 +4,11 @@ import dev.kelpfs.admin.audit.Event;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.shell.cluster.ClusterRepairsCommand;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.ShellSession;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -30,23 +28,6 @@ final class ChangeRecorder {
     private static final Set<String> READ_ONLY_SUFFIXES = Set.of(
             "list", "show", "get", "export", "ps", "status", "check", "ls", "du", "cat", "pwd", "cd", "tree", "verify",
             "save", "notify", "scrub", "lock", "unlock", "sleep");
-    /** Commands that make changes only when one of the listed flags is set. */
-    static final Map<String, Set<String>> MUTATING_FLAGS = Map.ofEntries(
-            Map.entry("cluster.filers", Set.of("forget")),
-            Map.entry("cluster.repairs", ClusterRepairsCommand.CHANGES),
-            Map.entry("ec.check.replication", Set.of()),
-            Map.entry("remote.configure", Set.of("name")),
-            Map.entry("remote.mount", Set.of("dir")),
-            Map.entry("s3.bucket.access", Set.of("access")),
-            Map.entry("s3.bucket.lock", Set.of("enable")),
-            Map.entry("s3.bucket.owner", Set.of("owner", "delete")),
-            Map.entry("s3.bucket.quota", Set.of("op")),
-            Map.entry("s3.bucket.versioning", Set.of("enable", "suspend")),
-            Map.entry("s3.events", Set.of("name")),
-            Map.entry("s3.policy", Set.of("put", "delete")),
-            Map.entry("s3.versions.audit", Set.of("heal")),
-            Map.entry("volume.fsck", Set.of("reallyDeleteFromVolume", "reallyDeleteFilerEntries")),
-            Map.entry("volume.scrub", Set.of("markBrokenReadonly")));
 
     private static final Pattern SECRET = Pattern.compile(
             "-+(?!access_key\\b)[\\w.]*(secret|password|token|credential|key)[\\w.]*", Pattern.CASE_INSENSITIVE);
@@ -97,8 +78,8 @@ final class ChangeRecorder {
 
     static boolean isMutating(ShellCommand command, FlagValues flags) {
         Set<String> set = flags.changed().stream().map(Flag::name).collect(Collectors.toSet());
-        Set<String> mutatingFlags = MUTATING_FLAGS.get(command.name());
-        if (mutatingFlags != null) return mutatingFlags.stream().anyMatch(set::contains);
+        if (command.mutatingFlags().isPresent())
+            return command.mutatingFlags().get().stream().anyMatch(set::contains);
         if (set.contains("dryRun")
                 || READ_ONLY_SUFFIXES.contains(
                         command.name().substring(command.name().lastIndexOf('.') + 1))) return false;

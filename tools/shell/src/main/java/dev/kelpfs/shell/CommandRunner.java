@@ -120,7 +120,11 @@ final class CommandRunner {
             session.admin().lock().setActivity(text);
         }
         try {
-            command.run(new CommandRun(flags, rest, session, out, err));
+            if (!rest.isEmpty() && !command.takesArguments()) {
+                throw new CommandException(
+                        "unexpected arguments \"" + String.join(" ", rest) + "\"; this command takes only flags");
+            }
+            command.body().run(new CommandRun(flags, rest, session, out, err));
             recorder.add(command, flags, ShellLine.words(text), Event.DONE);
             return Outcome.DONE;
         } catch (CommandException | IOException e) {

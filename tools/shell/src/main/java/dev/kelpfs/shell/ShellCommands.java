@@ -6,79 +6,26 @@ import dev.kelpfs.shell.cluster.ClusterForgetCommand;
 import dev.kelpfs.shell.cluster.ClusterPsCommand;
 import dev.kelpfs.shell.cluster.ClusterRepairsCommand;
 import dev.kelpfs.shell.cluster.ClusterStatusCommand;
-import dev.kelpfs.shell.collection.CollectionDeleteCommand;
-import dev.kelpfs.shell.collection.CollectionListCommand;
+import dev.kelpfs.shell.collection.CollectionCommands;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.console.ConsoleCommands;
-import dev.kelpfs.shell.ec.EcBalanceCommand;
-import dev.kelpfs.shell.ec.EcCheckReplicationCommand;
-import dev.kelpfs.shell.ec.EcDecodeCommand;
-import dev.kelpfs.shell.ec.EcEncodeCommand;
-import dev.kelpfs.shell.ec.EcRebuildCommand;
-import dev.kelpfs.shell.ec.EcScrubCommand;
-import dev.kelpfs.shell.ec.EcShardUnmountCommand;
-import dev.kelpfs.shell.fs.FsCatCommand;
-import dev.kelpfs.shell.fs.FsCdCommand;
-import dev.kelpfs.shell.fs.FsConfigureCommand;
-import dev.kelpfs.shell.fs.FsDistributeChunksCommand;
-import dev.kelpfs.shell.fs.FsDuCommand;
-import dev.kelpfs.shell.fs.FsLogPurgeCommand;
-import dev.kelpfs.shell.fs.FsLsCommand;
-import dev.kelpfs.shell.fs.FsMergeVolumesCommand;
-import dev.kelpfs.shell.fs.FsMetaCatCommand;
-import dev.kelpfs.shell.fs.FsMetaChangeVolumeIdCommand;
-import dev.kelpfs.shell.fs.FsMetaLoadCommand;
-import dev.kelpfs.shell.fs.FsMetaNotifyCommand;
-import dev.kelpfs.shell.fs.FsMetaSaveCommand;
-import dev.kelpfs.shell.fs.FsMkdirCommand;
-import dev.kelpfs.shell.fs.FsMvCommand;
-import dev.kelpfs.shell.fs.FsPwdCommand;
-import dev.kelpfs.shell.fs.FsRmCommand;
-import dev.kelpfs.shell.fs.FsTreeCommand;
-import dev.kelpfs.shell.fs.FsVerifyCommand;
+import dev.kelpfs.shell.ec.EcCommands;
+import dev.kelpfs.shell.fs.FileCommands;
+import dev.kelpfs.shell.fs.MetadataCommands;
 import dev.kelpfs.shell.identity.AccountCommands;
 import dev.kelpfs.shell.identity.ConfigureCommand;
 import dev.kelpfs.shell.identity.GroupCommands;
 import dev.kelpfs.shell.identity.PolicyCommands;
 import dev.kelpfs.shell.identity.UserCommands;
-import dev.kelpfs.shell.raft.RaftAddCommand;
-import dev.kelpfs.shell.raft.RaftPsCommand;
-import dev.kelpfs.shell.raft.RaftRemoveCommand;
-import dev.kelpfs.shell.raft.RaftTransferLeaderCommand;
-import dev.kelpfs.shell.remote.RemoteCacheCommand;
-import dev.kelpfs.shell.remote.RemoteConfigureCommand;
-import dev.kelpfs.shell.remote.RemoteCopyLocalCommand;
-import dev.kelpfs.shell.remote.RemoteMetaSyncCommand;
-import dev.kelpfs.shell.remote.RemoteMountBucketsCommand;
-import dev.kelpfs.shell.remote.RemoteMountCommand;
-import dev.kelpfs.shell.remote.RemoteUncacheCommand;
-import dev.kelpfs.shell.remote.RemoteUnmountCommand;
+import dev.kelpfs.shell.raft.RaftCommands;
+import dev.kelpfs.shell.remote.RemoteCommands;
 import dev.kelpfs.shell.s3.BucketCommands;
 import dev.kelpfs.shell.s3.EventCommands;
 import dev.kelpfs.shell.s3.LimitCommands;
-import dev.kelpfs.shell.session.LockCommand;
-import dev.kelpfs.shell.session.SleepCommand;
-import dev.kelpfs.shell.session.UnlockCommand;
+import dev.kelpfs.shell.session.SessionCommands;
 import dev.kelpfs.shell.volume.TransferCommands;
-import dev.kelpfs.shell.volume.VolumeBalanceCommand;
-import dev.kelpfs.shell.volume.VolumeCheckDiskCommand;
-import dev.kelpfs.shell.volume.VolumeConfigureReplicationCommand;
-import dev.kelpfs.shell.volume.VolumeDeleteCommand;
-import dev.kelpfs.shell.volume.VolumeDeleteEmptyCommand;
-import dev.kelpfs.shell.volume.VolumeFixReplicationCommand;
-import dev.kelpfs.shell.volume.VolumeFsckCommand;
-import dev.kelpfs.shell.volume.VolumeGrowCommand;
-import dev.kelpfs.shell.volume.VolumeListCommand;
-import dev.kelpfs.shell.volume.VolumeMarkCommand;
-import dev.kelpfs.shell.volume.VolumeMergeCommand;
-import dev.kelpfs.shell.volume.VolumeMountCommand;
-import dev.kelpfs.shell.volume.VolumeScrubCommand;
-import dev.kelpfs.shell.volume.VolumeUnmountCommand;
-import dev.kelpfs.shell.volume.VolumeVacuumCommand;
-import dev.kelpfs.shell.volume.VolumeVacuumSwitchCommand;
-import dev.kelpfs.shell.volumeserver.VolumeServerEvacuateCommand;
-import dev.kelpfs.shell.volumeserver.VolumeServerLeaveCommand;
-import dev.kelpfs.shell.volumeserver.VolumeServerStateCommand;
+import dev.kelpfs.shell.volume.VolumeCommands;
+import dev.kelpfs.shell.volumeserver.VolumeServerCommands;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -89,8 +36,23 @@ final class ShellCommands {
 
     static List<ShellCommand> all() {
         return Stream.<List<ShellCommand>>of(
-                        standalone(),
-                        List.of(new ConfigureCommand()),
+                        List.of(
+                                ClusterCheckCommand.COMMAND,
+                                ClusterFilersCommand.COMMAND,
+                                ClusterForgetCommand.COMMAND,
+                                ClusterPsCommand.COMMAND,
+                                ClusterRepairsCommand.COMMAND,
+                                ClusterStatusCommand.COMMAND,
+                                ConfigureCommand.COMMAND),
+                        SessionCommands.all(),
+                        RaftCommands.all(),
+                        CollectionCommands.all(),
+                        VolumeServerCommands.all(),
+                        FileCommands.all(),
+                        MetadataCommands.all(),
+                        VolumeCommands.all(),
+                        RemoteCommands.all(),
+                        EcCommands.all(),
                         BucketCommands.all(),
                         EventCommands.all(),
                         LimitCommands.all(),
@@ -103,78 +65,5 @@ final class ShellCommands {
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(ShellCommand::name))
                 .toList();
-    }
-
-    private static List<ShellCommand> standalone() {
-        return List.of(
-                new ClusterCheckCommand(),
-                new ClusterFilersCommand(),
-                new ClusterForgetCommand(),
-                new ClusterPsCommand(),
-                new ClusterRepairsCommand(),
-                new ClusterStatusCommand(),
-                new RaftAddCommand(),
-                new RaftPsCommand(),
-                new RaftRemoveCommand(),
-                new RaftTransferLeaderCommand(),
-                new CollectionDeleteCommand(),
-                new CollectionListCommand(),
-                new EcBalanceCommand(),
-                new EcCheckReplicationCommand(),
-                new EcDecodeCommand(),
-                new EcEncodeCommand(),
-                new EcRebuildCommand(),
-                new EcScrubCommand(),
-                new EcShardUnmountCommand(),
-                new FsCatCommand(),
-                new FsCdCommand(),
-                new FsConfigureCommand(),
-                new FsDistributeChunksCommand(),
-                new FsDuCommand(),
-                new FsLogPurgeCommand(),
-                new FsLsCommand(),
-                new FsMergeVolumesCommand(),
-                new FsMetaCatCommand(),
-                new FsMetaChangeVolumeIdCommand(),
-                new FsMetaLoadCommand(),
-                new FsMetaNotifyCommand(),
-                new FsMetaSaveCommand(),
-                new FsMkdirCommand(),
-                new FsMvCommand(),
-                new FsPwdCommand(),
-                new FsRmCommand(),
-                new FsTreeCommand(),
-                new FsVerifyCommand(),
-                new LockCommand(),
-                new SleepCommand(),
-                new UnlockCommand(),
-                new RemoteCacheCommand(),
-                new RemoteConfigureCommand(),
-                new RemoteCopyLocalCommand(),
-                new RemoteMetaSyncCommand(),
-                new RemoteMountBucketsCommand(),
-                new RemoteMountCommand(),
-                new RemoteUncacheCommand(),
-                new RemoteUnmountCommand(),
-                new VolumeBalanceCommand(),
-                new VolumeCheckDiskCommand(),
-                new VolumeConfigureReplicationCommand(),
-                new VolumeMountCommand(),
-                new VolumeUnmountCommand(),
-                new VolumeServerEvacuateCommand(),
-                new VolumeServerLeaveCommand(),
-                new VolumeServerStateCommand(),
-                new VolumeDeleteEmptyCommand(),
-                new VolumeDeleteCommand(),
-                new VolumeFixReplicationCommand(),
-                new VolumeFsckCommand(),
-                new VolumeGrowCommand(),
-                new VolumeListCommand(),
-                new VolumeMergeCommand(),
-                new VolumeMarkCommand(),
-                new VolumeScrubCommand(),
-                new VolumeVacuumCommand(),
-                new VolumeVacuumSwitchCommand(false),
-                new VolumeVacuumSwitchCommand(true));
     }
 }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,8 +96,11 @@ class ShellTest {
                         "ec.encode -volumeId=7",
                         "s3.bucket.quota -name=a -op=remove",
                         "fs.rm -r /a");
-        assertThat(ShellCommands.all().stream().map(ShellCommand::name))
-                .containsAll(ChangeRecorder.MUTATING_FLAGS.keySet());
+        for (ShellCommand command : ShellCommands.all()) {
+            assertThat(command.flags().flags().stream().map(flag -> flag.name()).toList())
+                    .as(command.name())
+                    .containsAll(command.mutatingFlags().orElse(Set.of()));
+        }
         assertThat(ChangeRecorder.text(
                         ShellLine.words("s3.configure -access_key=ID -secret_key=S -user 'a b' -secret_key S"
                                 + " -x=https://u:p@host/a?token=S")))

@@ -10,7 +10,6 @@ import dev.kelpfs.admin.health.OfflineFiler;
 import dev.kelpfs.admin.health.PingCheck;
 import dev.kelpfs.admin.health.Problem;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -21,8 +20,19 @@ import java.util.List;
 import java.util.Map;
 
 /** The {@code cluster.check} command. */
-public final class ClusterCheckCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORMAT));
+public final class ClusterCheckCommand {
+    public static final ShellCommand COMMAND = ShellCommand.named(
+                    "cluster.check", "check cluster health and connectivity between servers")
+            .description("""
+                Reports the problems that the console and the metric kelp_health_problems also show, and how to fix them:
+                servers that are down, faulty disks, missing replicas or shards, volume ids in use twice, corrupt data with
+                the paths of the affected files, and masters or filers that lack a quorum or cannot fail over. Then has each
+                master, volume server and filer ping the servers that it talks to, and shows the round-trip time and clock
+                skew. Fails if any problem is found.""")
+            .flags(CommandRun.FORMAT)
+            .runs(ClusterCheckCommand::run);
+
+    private ClusterCheckCommand() {}
 
     /**
      * The results of the check.
@@ -44,34 +54,7 @@ public final class ClusterCheckCommand implements ShellCommand {
             List<String> problems,
             List<PingCheck> pings) {}
 
-    @Override
-    public String name() {
-        return "cluster.check";
-    }
-
-    @Override
-    public String summary() {
-        return "check cluster health and connectivity between servers";
-    }
-
-    @Override
-    public String description() {
-        return """
-                Reports the problems that the console and the metric kelp_health_problems also show, and how to fix them:
-                servers that are down, faulty disks, missing replicas or shards, volume ids in use twice, corrupt data with
-                the paths of the affected files, and masters or filers that lack a quorum or cannot fail over. Then has each
-                master, volume server and filer ping the servers that it talks to, and shows the round-trip time and clock
-                skew. Fails if any problem is found.""";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         boolean json = run.wantsJson();
         MasterRpc masters = run.admin().masters();
         Health health = Health.check(masters, run.admin().filerGroup());

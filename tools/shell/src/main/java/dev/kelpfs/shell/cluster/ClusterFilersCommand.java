@@ -11,7 +11,6 @@ import dev.kelpfs.admin.health.FilerGroupHealth;
 import dev.kelpfs.admin.health.Problem;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.kelp.FilerGroupGrpc;
@@ -21,12 +20,23 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code cluster.filers} command, a Kelp extension. */
-public final class ClusterFilersCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("compare", "", "compare the metadata of all running filers under this directory"),
-            Flag.text("forget", "", "remove this filer, which is permanently gone, from its group"),
-            CommandRun.FORMAT));
+public final class ClusterFilersCommand {
     private static final int MAX_DIFFERENCES = 100;
+
+    public static final ShellCommand COMMAND = ShellCommand.named(
+                    "cluster.filers", "show the metadata leader and its followers, and compare their metadata")
+            .description("""
+                The filers of a group replicate their metadata with Raft. Fails if a member is down, if there is no
+                leader, or if -compare finds a difference. Concurrent changes may show up as differences.
+                Examples: cluster.filers -compare=/; cluster.filers -forget=10.0.0.8:8888""")
+            .flags(
+                    Flag.text("compare", "", "compare the metadata of all running filers under this directory"),
+                    Flag.text("forget", "", "remove this filer, which is permanently gone, from its group"),
+                    CommandRun.FORMAT)
+            .mutatesOnlyWith("forget")
+            .runs(ClusterFilersCommand::run);
+
+    private ClusterFilersCommand() {}
 
     record Compared(String filer, String other, List<Difference> differences) {}
 
@@ -44,32 +54,7 @@ public final class ClusterFilersCommand implements ShellCommand {
 
     record Removed(String removed) {}
 
-    @Override
-    public String name() {
-        return "cluster.filers";
-    }
-
-    @Override
-    public String summary() {
-        return "show the metadata leader and its followers, and compare their metadata";
-    }
-
-    @Override
-    public String description() {
-        return """
-                The filers of a group replicate their metadata with Raft. Fails if a member is down, if there is no
-                leader, or if -compare finds a difference. Concurrent changes may show up as differences.
-                Examples: cluster.filers -compare=/; cluster.filers -forget=10.0.0.8:8888""";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         boolean json = run.wantsJson();
         String removed = run.flags().text("forget");
         String directory = run.flags().text("compare");

@@ -3,32 +3,14 @@ package dev.kelpfs.shell.cluster;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import java.util.List;
 
 /** The {@code cluster.forget} command, a Kelp extension: SeaweedFS masters do not track servers that are down. */
-public final class ClusterForgetCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "volume server to remove, as host:port shown by cluster.ps"),
-            Flag.text("filer", "", "filer to remove, as host:port shown by cluster.ps"),
-            Flag.toggle("force", false, "remove the server even if it responds or holds the only replica of a volume"),
-            Flag.toggle("missing", false, "remove only the server's missing volumes; the server may be online")));
-
-    @Override
-    public String name() {
-        return "cluster.forget";
-    }
-
-    @Override
-    public String summary() {
-        return "permanently remove a volume server or filer from the cluster";
-    }
-
-    @Override
-    public String description() {
-        return """
+public final class ClusterForgetCommand {
+    public static final ShellCommand COMMAND = ShellCommand.named(
+                    "cluster.forget", "permanently remove a volume server or filer from the cluster")
+            .description("""
                 Removes a decommissioned volume server and its volume locations from the masters; cluster.check fails until
                 this is done. Rejected while the server is connected and, without -force, while it responds or holds a volume
                 that has no replica on a live server. If the server comes back, it rejoins with its volumes.
@@ -37,17 +19,20 @@ public final class ClusterForgetCommand implements ShellCommand {
                 unreferenced data may belong to it: volume.fsck deletes no orphans, and collection.delete is rejected.
                 To remove one member of a group that still has its metadata, use cluster.filers -forget.
                 Examples: cluster.forget -node=10.0.0.7:8080; cluster.forget -missing -node=10.0.0.7:8080;
-                cluster.forget -filer=10.0.0.8:8888""";
-    }
+                cluster.forget -filer=10.0.0.8:8888""")
+            .flags(
+                    Flag.text("node", "", "volume server to remove, as host:port shown by cluster.ps"),
+                    Flag.text("filer", "", "filer to remove, as host:port shown by cluster.ps"),
+                    Flag.toggle(
+                            "force",
+                            false,
+                            "remove the server even if it responds or holds the only replica of a volume"),
+                    Flag.toggle("missing", false, "remove only the server's missing volumes; the server may be online"))
+            .runs(ClusterForgetCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private ClusterForgetCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         String filer = run.flags().text("filer");
         if (!filer.isEmpty()) {
             if (run.flags().isExplicitlySet("node"))

@@ -12,7 +12,6 @@ import dev.kelpfs.admin.health.MasterReports.DownServer;
 import dev.kelpfs.admin.health.OfflineFiler;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.rpc.ProcessFlags;
@@ -25,11 +24,20 @@ import java.util.List;
 import java.util.Map;
 
 /** The {@code cluster.ps} command. */
-public final class ClusterPsCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.toggle(
-                    "flags", false, "also show each server's startup flags; text output lists only non-default flags"),
-            CommandRun.FORMAT));
+public final class ClusterPsCommand {
+    public static final ShellCommand COMMAND = ShellCommand.named("cluster.ps", "list the cluster's processes")
+            .description("Lists masters, brokers, S3 servers, filers and volume servers with their versions, including"
+                    + " offline volume servers and filers. With -flags, also shows their startup flags, with secrets"
+                    + " redacted.")
+            .flags(
+                    Flag.toggle(
+                            "flags",
+                            false,
+                            "also show each server's startup flags; text output lists only non-default flags"),
+                    CommandRun.FORMAT)
+            .runs(ClusterPsCommand::run);
+
+    private ClusterPsCommand() {}
 
     /**
      * A volume server.
@@ -58,31 +66,7 @@ public final class ClusterPsCommand implements ShellCommand {
             List<OfflineFiler> filersAway,
             List<ServerFlags> flags) {}
 
-    @Override
-    public String name() {
-        return "cluster.ps";
-    }
-
-    @Override
-    public String summary() {
-        return "list the cluster's processes";
-    }
-
-    @Override
-    public String description() {
-        return "Lists masters, brokers, S3 servers, filers and volume servers with their versions, including"
-                + " offline volume servers and filers. With -flags, also shows their startup flags, with secrets"
-                + " redacted.";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         boolean json = run.wantsJson();
         MasterRpc masters = run.admin().masters();
         String group = run.admin().filerGroup();

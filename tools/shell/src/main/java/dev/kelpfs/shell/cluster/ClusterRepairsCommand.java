@@ -5,7 +5,6 @@ import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.admin.health.MasterReports;
 import dev.kelpfs.admin.health.RepairRow;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.kelp.AutomaticRepair;
@@ -18,24 +17,41 @@ import java.util.List;
 import java.util.Set;
 
 /** The {@code cluster.repairs} command, a Kelp extension: SeaweedFS masters have no automatic repair. */
-public final class ClusterRepairsCommand implements ShellCommand {
+public final class ClusterRepairsCommand {
     /** The mutating flags; only one may be given at a time. */
     public static final Set<String> CHANGES = Set.of("pause", "resume", "first", "cancel", "MBps");
 
     private static final int MEBI_SHIFT = 20;
     private static final long MAX_MEBIBYTES = 1 << 20;
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.toggle("pause", false, "start no new repairs until -resume; running repairs continue to completion"),
-            Flag.toggle("resume", false, "resume repairs"),
-            Flag.unsigned("first", 0, "id of a volume to repair first, without waiting for its servers to come back"),
-            Flag.unsigned("cancel", 0, "id of a volume whose running or pending repair should be canceled"),
-            Flag.duration("for", "1h", "with -cancel: how long to postpone the repair"),
-            Flag.integer(
-                    "MBps",
-                    -1,
-                    "rate limit in MiB/s per replica copy (a server receives one at a time);"
-                            + " 0 uses the masters' -repairMBps, -1 leaves it unchanged"),
-            CommandRun.FORMAT));
+
+    public static final ShellCommand COMMAND = ShellCommand.named(
+                    "cluster.repairs", "show, pause, prioritize or throttle automatic repairs")
+            .description("""
+                Lists the leader's automatic repairs: running (with rate and time remaining), pending and finished.
+                With a flag, changes the repair settings instead. Changes apply to all masters and survive restarts, except
+                -first, which is lost on a leader change. A canceled repair leaves no partial data on the target server.
+                While repairs are paused, cluster.check fails.
+                Examples: cluster.repairs -pause; cluster.repairs -first=7; cluster.repairs -cancel=7 -for=12h; cluster.repairs -MBps=20""")
+            .flags(
+                    Flag.toggle(
+                            "pause",
+                            false,
+                            "start no new repairs until -resume; running repairs continue to completion"),
+                    Flag.toggle("resume", false, "resume repairs"),
+                    Flag.unsigned(
+                            "first", 0, "id of a volume to repair first, without waiting for its servers to come back"),
+                    Flag.unsigned("cancel", 0, "id of a volume whose running or pending repair should be canceled"),
+                    Flag.duration("for", "1h", "with -cancel: how long to postpone the repair"),
+                    Flag.integer(
+                            "MBps",
+                            -1,
+                            "rate limit in MiB/s per replica copy (a server receives one at a time);"
+                                    + " 0 uses the masters' -repairMBps, -1 leaves it unchanged"),
+                    CommandRun.FORMAT)
+            .mutatesOnlyWith(CHANGES.toArray(String[]::new))
+            .runs(ClusterRepairsCommand::run);
+
+    private ClusterRepairsCommand() {}
 
     /**
      * The state of automatic repairs.
@@ -56,34 +72,7 @@ public final class ClusterRepairsCommand implements ShellCommand {
             List<String> stuck,
             List<RepairRow> repairs) {}
 
-    @Override
-    public String name() {
-        return "cluster.repairs";
-    }
-
-    @Override
-    public String summary() {
-        return "show, pause, prioritize or throttle automatic repairs";
-    }
-
-    @Override
-    public String description() {
-        return """
-                Lists the leader's automatic repairs: running (with rate and time remaining), pending and finished.
-                With a flag, changes the repair settings instead. Changes apply to all masters and survive restarts, except
-                -first, which is lost on a leader change. A canceled repair leaves no partial data on the target server.
-                While repairs are paused, cluster.check fails.
-                Examples: cluster.repairs -pause; cluster.repairs -first=7; cluster.repairs -cancel=7 -for=12h; cluster.repairs -MBps=20""";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         boolean json = run.wantsJson();
         long changes = run.flags().changed().stream()
                 .filter(flag -> CHANGES.contains(flag.name()))

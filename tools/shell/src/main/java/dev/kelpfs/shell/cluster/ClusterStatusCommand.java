@@ -3,7 +3,6 @@ package dev.kelpfs.shell.cluster;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.admin.client.ServerCallException;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.DiskShards;
 import dev.kelpfs.repair.cluster.StorageServer;
@@ -13,29 +12,16 @@ import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
 
 /** The {@code cluster.status} command. */
-public final class ClusterStatusCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(CommandRun.FORMAT));
+public final class ClusterStatusCommand {
     private static final double MIB = 1 << 20;
 
-    @Override
-    public String name() {
-        return "cluster.status";
-    }
+    public static final ShellCommand COMMAND = ShellCommand.named(
+                    "cluster.status", "show cluster usage and the admin lock holder")
+            .description("Sizes and file counts include all replicas. Use cluster.check to see health problems.")
+            .flags(CommandRun.FORMAT)
+            .runs(ClusterStatusCommand::run);
 
-    @Override
-    public String summary() {
-        return "show cluster usage and the admin lock holder";
-    }
-
-    @Override
-    public String description() {
-        return "Sizes and file counts include all replicas. Use cluster.check to see health problems.";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private ClusterStatusCommand() {}
 
     /**
      * Cluster totals.
@@ -59,9 +45,7 @@ public final class ClusterStatusCommand implements ShellCommand {
             long shards,
             long codedBytes) {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         boolean json = run.wantsJson();
         MasterRpc masters = run.admin().masters();
         Status status = status(masters.cluster(), run.admin().lock().holder().orElse(""));

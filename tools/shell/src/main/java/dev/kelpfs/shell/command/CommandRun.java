@@ -71,13 +71,6 @@ public record CommandRun(
         return flags.isExplicitlySet(FORMAT.name()) && flags.text(FORMAT.name()).equals("json");
     }
 
-    /** Rejects positional arguments. */
-    public void rejectArguments() throws CommandException {
-        if (!arguments.isEmpty())
-            throw new CommandException(
-                    "unexpected arguments \"" + String.join(" ", arguments) + "\"; this command takes only flags");
-    }
-
     /** Returns the value of a required flag. */
     public String required(String flag) throws CommandException {
         String text = flags.text(flag);

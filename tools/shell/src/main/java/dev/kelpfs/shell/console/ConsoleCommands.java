@@ -7,7 +7,6 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import java.io.IOException;
 import java.time.Instant;
@@ -46,21 +45,17 @@ public final class ConsoleCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand(
-                        "console.session.list",
-                        "list active console sessions",
-                        "Lists the sessions of all consoles in this cluster: user, login method, start"
-                                + " time, last activity and client.",
-                        List.of(CommandRun.FORMAT),
-                        ConsoleCommands::list),
-                new SimpleCommand(
-                        "console.session.end",
-                        "revoke console sessions",
-                        "Revokes one session, or all sessions of a user, effective immediately on all"
+                ShellCommand.named("console.session.list", "list active console sessions")
+                        .description("Lists the sessions of all consoles in this cluster: user, login method, start"
+                                + " time, last activity and client.")
+                        .flags(CommandRun.FORMAT)
+                        .runs(ConsoleCommands::list),
+                ShellCommand.named("console.session.end", "revoke console sessions")
+                        .description("Revokes one session, or all sessions of a user, effective immediately on all"
                                 + " consoles. The user can log in again; to prevent that, use"
-                                + " s3.user.disable.\nExample: console.session.end -user=anna",
-                        List.of(ID, USER),
-                        ConsoleCommands::end));
+                                + " s3.user.disable.\nExample: console.session.end -user=anna")
+                        .flags(ID, USER)
+                        .runs(ConsoleCommands::end));
     }
 
     private static List<ConsoleSession> sessions(CommandRun run) throws IOException {

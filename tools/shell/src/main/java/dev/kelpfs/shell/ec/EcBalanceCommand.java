@@ -4,7 +4,6 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeShards;
@@ -19,52 +18,38 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The {@code ec.balance} command. */
-public final class EcBalanceCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeIds", "", "comma-separated ids of the volumes to balance"),
-            Flag.text(
-                    "collection",
-                    EcCommands.EACH_COLLECTION,
-                    "balance only this collection; use _default for the unnamed collection"),
-            Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
-            Flag.toggle("force", false, "legacy alias for -apply"),
-            Flag.integer(
-                    "maxParallelization", EcCommands.DEFAULT_PARALLELISM, "number of volumes to process in parallel"),
-            Flag.text("dataCenter", "", "only make moves that stay within this data center"),
-            Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.PLACEMENT_NOTE),
-            Flag.text("diskType", "", "disk type for shards"),
-            CommandRun.FORMAT));
+final class EcBalanceCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "ec.balance", "balance EC shards across data centers, racks and servers")
+            .description("""
+                Removes duplicate shards and stale shards from earlier encodings. Then moves shards so that a server, rack
+                or data center failure loses as few shards per volume as possible, and usage is even across servers.
+                Files stay readable throughout.
+                Example: ec.balance -apply""")
+            .flags(
+                    Flag.text("volumeIds", "", "comma-separated ids of the volumes to balance"),
+                    Flag.text(
+                            "collection",
+                            EcCommands.EACH_COLLECTION,
+                            "balance only this collection; use _default for the unnamed collection"),
+                    Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+                    Flag.toggle("force", false, "legacy alias for -apply"),
+                    Flag.integer(
+                            "maxParallelization",
+                            EcCommands.DEFAULT_PARALLELISM,
+                            "number of volumes to process in parallel"),
+                    Flag.text("dataCenter", "", "only make moves that stay within this data center"),
+                    Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.PLACEMENT_NOTE),
+                    Flag.text("diskType", "", "disk type for shards"),
+                    CommandRun.FORMAT)
+            .runs(EcBalanceCommand::run);
+
+    private EcBalanceCommand() {}
 
     /** The balancing plan for one volume, with each step described in a sentence. */
     private record Row(long volume, List<String> steps) {}
 
-    @Override
-    public String name() {
-        return "ec.balance";
-    }
-
-    @Override
-    public String summary() {
-        return "balance EC shards across data centers, racks and servers";
-    }
-
-    @Override
-    public String description() {
-        return """
-                Removes duplicate shards and stale shards from earlier encodings. Then moves shards so that a server, rack
-                or data center failure loses as few shards per volume as possible, and usage is even across servers.
-                Files stay readable throughout.
-                Example: ec.balance -apply""";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         EcCommands.requireDiskType(run);
         boolean apply = EcCommands.applies(run);
         boolean json = run.wantsJson();

@@ -4,7 +4,6 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.shell.command.CommandRun;
@@ -15,34 +14,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** The {@code ec.check.replication} command. */
-public final class EcCheckReplicationCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeIds", "", "comma-separated ids of the volumes to check"),
-            Flag.toggle("details", false, "show the location of each shard of the affected volumes"),
-            CommandRun.FORMAT));
-
-    @Override
-    public String name() {
-        return "ec.check.replication";
-    }
-
-    @Override
-    public String summary() {
-        return "list erasure-coded volumes with missing or duplicate shards";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class EcCheckReplicationCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "ec.check.replication", "list erasure-coded volumes with missing or duplicate shards")
+            .description("""
                 Lists volumes with missing or duplicate shards, and fails if there are any. Use ec.rebuild to restore
                 missing shards and ec.balance to remove duplicates.
-                Example: ec.check.replication -details""";
-    }
+                Example: ec.check.replication -details""")
+            .flags(
+                    Flag.text("volumeIds", "", "comma-separated ids of the volumes to check"),
+                    Flag.toggle("details", false, "show the location of each shard of the affected volumes"),
+                    CommandRun.FORMAT)
+            .readOnly()
+            .runs(EcCheckReplicationCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private EcCheckReplicationCommand() {}
 
     /**
      * An output row for one volume.
@@ -86,9 +72,7 @@ public final class EcCheckReplicationCommand implements ShellCommand {
         }
     }
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         boolean json = run.wantsJson();
         ClusterView cluster = run.admin().masters().cluster();
         List<Row> unhealthy = cluster.ecVolumes().values().stream()

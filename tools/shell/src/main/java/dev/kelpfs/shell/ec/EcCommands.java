@@ -10,6 +10,7 @@ import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.shell.collection.KnownCollections;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.shell.volume.VolumeIdFlags;
 import java.util.ArrayList;
@@ -29,8 +30,8 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
-/** Helpers shared by the erasure coding commands. */
-final class EcCommands {
+/** The erasure coding commands, and what they share. */
+public final class EcCommands {
     /** Default number of volumes to process in parallel. */
     static final int DEFAULT_PARALLELISM = 10;
 
@@ -48,6 +49,18 @@ final class EcCommands {
     private static final int MAX_CONCURRENT = 1_000;
 
     private EcCommands() {}
+
+    /** Returns the {@code ec.*} commands. */
+    public static List<ShellCommand> all() {
+        return List.of(
+                EcBalanceCommand.COMMAND,
+                EcCheckReplicationCommand.COMMAND,
+                EcDecodeCommand.COMMAND,
+                EcEncodeCommand.COMMAND,
+                EcRebuildCommand.COMMAND,
+                EcScrubCommand.COMMAND,
+                EcShardUnmountCommand.COMMAND);
+    }
 
     /**
      * Validates {@code -diskType}. Servers choose the disk for a shard themselves, so a disk type can be honored only

@@ -5,7 +5,6 @@ import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
@@ -18,16 +17,26 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /** The {@code ec.decode} command. */
-public final class EcDecodeCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "id of the volume to decode"),
-            Flag.text("collection", "", "without -volumeId: decode all " + EcCommands.COLLECTION_PATTERN_HELP),
-            Flag.toggle("apply", true, "use -apply=false for a dry run that lists the volumes to decode"),
-            Flag.toggle("checkMinFreeSpace", true, "check for free space first")
-                    .unneeded("free space is always checked before decoding"),
-            Flag.integer("batchSize", 10, "number of volumes per batch").unneeded("volumes are decoded one at a time"),
-            Flag.text("diskType", "", "disk type for the decoded volume"),
-            CommandRun.FORMAT));
+final class EcDecodeCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "ec.decode", "convert erasure-coded volumes back to regular volumes")
+            .description("""
+                Converts an erasure-coded volume back to a regular, writable volume on one server and removes its shards.
+                A volume with no live files is deleted.
+                Examples: ec.decode -volumeId=7; ec.decode -collection=pics""")
+            .flags(
+                    Flag.text("volumeId", "", "id of the volume to decode"),
+                    Flag.text("collection", "", "without -volumeId: decode all " + EcCommands.COLLECTION_PATTERN_HELP),
+                    Flag.toggle("apply", true, "use -apply=false for a dry run that lists the volumes to decode"),
+                    Flag.toggle("checkMinFreeSpace", true, "check for free space first")
+                            .unneeded("free space is always checked before decoding"),
+                    Flag.integer("batchSize", 10, "number of volumes per batch")
+                            .unneeded("volumes are decoded one at a time"),
+                    Flag.text("diskType", "", "disk type for the decoded volume"),
+                    CommandRun.FORMAT)
+            .runs(EcDecodeCommand::run);
+
+    private EcDecodeCommand() {}
 
     /**
      * Dry-run output for a volume that would be decoded.
@@ -36,32 +45,7 @@ public final class EcDecodeCommand implements ShellCommand {
      */
     private record Row(long volume, List<String> shards) {}
 
-    @Override
-    public String name() {
-        return "ec.decode";
-    }
-
-    @Override
-    public String summary() {
-        return "convert erasure-coded volumes back to regular volumes";
-    }
-
-    @Override
-    public String description() {
-        return """
-                Converts an erasure-coded volume back to a regular, writable volume on one server and removes its shards.
-                A volume with no live files is deleted.
-                Examples: ec.decode -volumeId=7; ec.decode -collection=pics""";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         EcCommands.requireDiskType(run);
         EcContext context = EcCommands.context(run);
         boolean apply = run.flags().isOn("apply");

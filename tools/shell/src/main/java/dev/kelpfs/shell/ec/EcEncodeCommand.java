@@ -7,7 +7,6 @@ import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.ec.EncodingPlan;
@@ -26,56 +25,49 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The {@code ec.encode} command. */
-public final class EcEncodeCommand implements ShellCommand {
+final class EcEncodeCommand {
     private static final String SEQUENTIAL_NOTE =
             "volumes are encoded one at a time, because encoding is disk-intensive";
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "id of the volume to encode"),
-            Flag.text("volumeIds", "", "comma-separated ids of the volumes to encode"),
-            Flag.text("collection", "", "without ids: encode full, idle " + EcCommands.COLLECTION_PATTERN_HELP),
-            Flag.decimal("fullPercent", "95", "minimum volume size, as a percentage of the size limit"),
-            Flag.duration("quietFor", "1h", "minimum time since the volume was last modified"),
-            Flag.text(
-                    "ratio",
-                    ShardRatio.DEFAULT.toString(),
-                    "number of data and parity shards; a non-default ratio requires all volume servers to"
-                            + " run Kelp"),
-            Flag.toggle("apply", true, "use -apply=false for a dry run that shows shard placement and fault tolerance"),
-            Flag.toggle("force", false, "encode even if a single server failure would lose the volume"),
-            Flag.text("sourceDiskType", "", "without ids: select only volumes on this disk type, e.g. hdd or ssd"),
-            Flag.text("diskType", "", "disk type for shards"),
-            Flag.integer("maxParallelization", 10, "number of volumes to process in parallel")
-                    .unneeded(SEQUENTIAL_NOTE),
-            Flag.integer("batchSize", 10, "number of volumes per rebalancing batch")
-                    .unneeded(SEQUENTIAL_NOTE),
-            Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.PLACEMENT_NOTE),
-            Flag.toggle("rebalance", true, "rebalance shards after encoding").unneeded(EcCommands.PLACEMENT_NOTE),
-            Flag.toggle("verbose", false, "print each step").unneeded("each step is always printed"),
-            CommandRun.FORMAT));
 
-    @Override
-    public String name() {
-        return "ec.encode";
-    }
-
-    @Override
-    public String summary() {
-        return "erasure-code volumes (1.4x storage overhead)";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named("ec.encode", "erasure-code volumes (1.4x storage overhead)")
+            .description("""
                 Encodes a volume into 14 shards, any 10 of which are enough to read its files, and distributes them across
                 servers. The volume becomes read-only, except for deletions. Its replicas are deleted only after every file is
                 verified in the shards. Without ids, selects volumes that are nearly full and not recently modified.
-                Examples: ec.encode -volumeId=7; ec.encode -collection=pics -quietFor=24h; ec.encode -volumeId=7 -apply=false""";
-    }
+                Examples: ec.encode -volumeId=7; ec.encode -collection=pics -quietFor=24h; ec.encode -volumeId=7 -apply=false""")
+            .flags(
+                    Flag.text("volumeId", "", "id of the volume to encode"),
+                    Flag.text("volumeIds", "", "comma-separated ids of the volumes to encode"),
+                    Flag.text("collection", "", "without ids: encode full, idle " + EcCommands.COLLECTION_PATTERN_HELP),
+                    Flag.decimal("fullPercent", "95", "minimum volume size, as a percentage of the size limit"),
+                    Flag.duration("quietFor", "1h", "minimum time since the volume was last modified"),
+                    Flag.text(
+                            "ratio",
+                            ShardRatio.DEFAULT.toString(),
+                            "number of data and parity shards; a non-default ratio requires all volume servers to"
+                                    + " run Kelp"),
+                    Flag.toggle(
+                            "apply",
+                            true,
+                            "use -apply=false for a dry run that shows shard placement and fault tolerance"),
+                    Flag.toggle("force", false, "encode even if a single server failure would lose the volume"),
+                    Flag.text(
+                            "sourceDiskType",
+                            "",
+                            "without ids: select only volumes on this disk type, e.g. hdd or ssd"),
+                    Flag.text("diskType", "", "disk type for shards"),
+                    Flag.integer("maxParallelization", 10, "number of volumes to process in parallel")
+                            .unneeded(SEQUENTIAL_NOTE),
+                    Flag.integer("batchSize", 10, "number of volumes per rebalancing batch")
+                            .unneeded(SEQUENTIAL_NOTE),
+                    Flag.text("shardReplicaPlacement", "", "shard placement").unneeded(EcCommands.PLACEMENT_NOTE),
+                    Flag.toggle("rebalance", true, "rebalance shards after encoding")
+                            .unneeded(EcCommands.PLACEMENT_NOTE),
+                    Flag.toggle("verbose", false, "print each step").unneeded("each step is always printed"),
+                    CommandRun.FORMAT)
+            .runs(EcEncodeCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private EcEncodeCommand() {}
 
     /** An output row describing one planned encoding. */
     private record Row(
@@ -96,9 +88,7 @@ public final class EcEncodeCommand implements ShellCommand {
         }
     }
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         EcCommands.requireDiskType(run);
         boolean json = run.wantsJson();
         boolean apply = run.flags().isOn("apply");

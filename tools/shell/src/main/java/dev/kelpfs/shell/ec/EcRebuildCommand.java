@@ -3,7 +3,6 @@ package dev.kelpfs.shell.ec;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.ShardRebuild;
@@ -12,48 +11,33 @@ import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
 
 /** The {@code ec.rebuild} command. */
-public final class EcRebuildCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeIds", "", "comma-separated ids of the volumes to rebuild"),
-            Flag.text(
-                    "collection",
-                    EcCommands.EACH_COLLECTION,
-                    "rebuild only this collection; use _default for the unnamed collection"),
-            Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
-            Flag.toggle("force", false, "legacy alias for -apply"),
-            Flag.integer(
-                    "maxParallelization", EcCommands.DEFAULT_PARALLELISM, "number of volumes to process in parallel"),
-            Flag.text("diskType", "", "disk type for shards"),
-            CommandRun.FORMAT));
+final class EcRebuildCommand {
+    static final ShellCommand COMMAND = ShellCommand.named("ec.rebuild", "rebuild missing EC shards")
+            .description("""
+                Rebuilds the missing shards of erasure-coded volumes. Requires at least 10 surviving shards per volume.
+                Example: ec.rebuild -apply""")
+            .flags(
+                    Flag.text("volumeIds", "", "comma-separated ids of the volumes to rebuild"),
+                    Flag.text(
+                            "collection",
+                            EcCommands.EACH_COLLECTION,
+                            "rebuild only this collection; use _default for the unnamed collection"),
+                    Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+                    Flag.toggle("force", false, "legacy alias for -apply"),
+                    Flag.integer(
+                            "maxParallelization",
+                            EcCommands.DEFAULT_PARALLELISM,
+                            "number of volumes to process in parallel"),
+                    Flag.text("diskType", "", "disk type for shards"),
+                    CommandRun.FORMAT)
+            .runs(EcRebuildCommand::run);
+
+    private EcRebuildCommand() {}
 
     /** A volume with missing shards. */
     private record Row(long volume, int missing, boolean readable) {}
 
-    @Override
-    public String name() {
-        return "ec.rebuild";
-    }
-
-    @Override
-    public String summary() {
-        return "rebuild missing EC shards";
-    }
-
-    @Override
-    public String description() {
-        return """
-                Rebuilds the missing shards of erasure-coded volumes. Requires at least 10 surviving shards per volume.
-                Example: ec.rebuild -apply""";
-    }
-
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         EcCommands.requireDiskType(run);
         ClusterView cluster = run.admin().masters().cluster();
         List<VolumeShards> incomplete = cluster.ecVolumes().values().stream()

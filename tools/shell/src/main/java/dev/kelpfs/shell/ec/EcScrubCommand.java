@@ -4,7 +4,6 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
@@ -24,51 +23,32 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The {@code ec.scrub} command. */
-public final class EcScrubCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "comma-separated ids of the volumes to scrub"),
-            Flag.text("node", "", "scrub only shards on these volume servers (comma-separated host:port)"),
-            Flag.text(
-                    "mode",
-                    "local",
-                    "index, checksum, local (index and checksum), or full (reads every file from the shards)"),
-            Flag.integer(
-                    "maxParallelization", EcCommands.DEFAULT_PARALLELISM, "number of servers to scrub in parallel"),
-            Flag.toggle("details", false, "print details of each corruption found")));
-
-    @Override
-    public String name() {
-        return "ec.scrub";
-    }
-
-    @Override
-    public String summary() {
-        return "find and repair corrupt EC shards";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class EcScrubCommand {
+    static final ShellCommand COMMAND = ShellCommand.named("ec.scrub", "find and repair corrupt EC shards")
+            .description("""
                 Verifies all shards against the checksums stored at encoding time. Corrupt ranges are rebuilt from the
                 other shards. Fails if any corruption remains or a server does not finish.
-                Examples: ec.scrub -details; ec.scrub -volumeId=7 -mode=full""";
-    }
+                Examples: ec.scrub -details; ec.scrub -volumeId=7 -mode=full""")
+            .flags(
+                    Flag.text("volumeId", "", "comma-separated ids of the volumes to scrub"),
+                    Flag.text("node", "", "scrub only shards on these volume servers (comma-separated host:port)"),
+                    Flag.text(
+                            "mode",
+                            "local",
+                            "index, checksum, local (index and checksum), or full (reads every file from the shards)"),
+                    Flag.integer(
+                            "maxParallelization",
+                            EcCommands.DEFAULT_PARALLELISM,
+                            "number of servers to scrub in parallel"),
+                    Flag.toggle("details", false, "print details of each corruption found"))
+            .needsLock()
+            .runs(EcScrubCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
-
-    @Override
-    public boolean needsLock() {
-        return true;
-    }
+    private EcScrubCommand() {}
 
     private record Part(ServerAddress server, List<VolumeShards> volumes) {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         VolumeScrubMode mode = mode(run.flags().text("mode"));
         List<String> nodes = List.of(run.flags().text("node").split(","));
         ClusterView cluster = run.admin().masters().cluster();

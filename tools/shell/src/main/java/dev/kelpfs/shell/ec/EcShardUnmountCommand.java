@@ -5,7 +5,6 @@ import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeServers;
@@ -19,37 +18,26 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The {@code ec.shard.unmount} command. */
-public final class EcShardUnmountCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "id of the erasure-coded volume"),
-            Flag.text("shardId", "", "comma-separated shard ids; use 3@host:port if several servers hold shard 3"),
-            Flag.toggle("delete", false, "also delete the shard files"),
-            Flag.toggle("ignoreInvalid", false, "skip shards that do not exist"),
-            Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
-            Flag.toggle("force", false, "legacy alias for -apply")));
-
-    @Override
-    public String name() {
-        return "ec.shard.unmount";
-    }
-
-    @Override
-    public String summary() {
-        return "take individual EC shards out of service";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class EcShardUnmountCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "ec.shard.unmount", "take individual EC shards out of service")
+            .description("""
                 Unmounts shards, e.g. before replacing a disk; restarting the server mounts them again. Rejected if
                 the volume would become unreadable. Without -shardId, lists the shards and their servers.
-                Example: ec.shard.unmount -volumeId=7 -shardId=3,5@10.0.0.4:8080 -apply""";
-    }
+                Example: ec.shard.unmount -volumeId=7 -shardId=3,5@10.0.0.4:8080 -apply""")
+            .flags(
+                    Flag.text("volumeId", "", "id of the erasure-coded volume"),
+                    Flag.text(
+                            "shardId",
+                            "",
+                            "comma-separated shard ids; use 3@host:port if several servers hold shard 3"),
+                    Flag.toggle("delete", false, "also delete the shard files"),
+                    Flag.toggle("ignoreInvalid", false, "skip shards that do not exist"),
+                    Flag.toggle("apply", false, "execute the plan; without this flag, do a dry run"),
+                    Flag.toggle("force", false, "legacy alias for -apply"))
+            .runs(EcShardUnmountCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private EcShardUnmountCommand() {}
 
     private record Shard(int number, ServerAddress server) {
         @Override
@@ -58,9 +46,7 @@ public final class EcShardUnmountCommand implements ShellCommand {
         }
     }
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         VolumeId id = new VolumeId((int) VolumeIdFlags.parse(run.required("volumeId")));
         VolumeShards volume = run.admin().masters().cluster().ecVolumes().get(id);
         if (volume == null) throw new CommandException("erasure-coded volume " + id + " not found");

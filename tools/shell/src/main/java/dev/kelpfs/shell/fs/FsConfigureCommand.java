@@ -7,7 +7,6 @@ import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.plan.PlacementFit;
 import dev.kelpfs.shell.command.CommandRun;
@@ -15,61 +14,43 @@ import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.FilerConf;
 import dev.kelpfs.wire.filer.FilerConf.PathConf;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The {@code fs.configure} command. */
-public final class FsConfigureCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("locationPrefix", "", "path prefix that the rule applies to, e.g. /logs/"),
-            Flag.text("collection", "", "collection for new data"),
-            Flag.text("replication", "", "replication, e.g. 001"),
-            Flag.text("ttl", "", "TTL, e.g. 30d"),
-            Flag.text("disk", "", "disk type: hdd, ssd or a custom tag"),
-            Flag.text("dataCenter", "", "data center for new data"),
-            Flag.text("rack", "", "rack for new data"),
-            Flag.text("dataNode", "", "volume server for new data"),
-            Flag.toggle("fsync", false, "acknowledge writes only after an fsync"),
-            Flag.toggle("readOnly", false, "reject writes"),
-            Flag.toggle("worm", false, "write once, read many: files are immutable once written"),
-            Flag.unsigned("wormGracePeriod", 0, "seconds before a new file becomes immutable"),
-            Flag.unsigned("wormRetentionTime", 0, "seconds that a file stays immutable; 0 means forever"),
-            Flag.unsigned("maxFileNameLength", 0, "maximum file name length in bytes; 0 uses the default"),
-            Flag.unsigned(
-                    "volumeGrowthCount",
-                    0,
-                    "number of volumes to create at a time; must be a multiple of the replica count"),
-            Flag.toggle("delete", false, "delete the rule"),
-            Flag.toggle("apply", false, "save the changes")));
-
-    @Override
-    public String name() {
-        return "fs.configure";
-    }
-
-    @Override
-    public String summary() {
-        return "show or change path-specific storage rules";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class FsConfigureCommand {
+    static final ShellCommand COMMAND = ShellCommand.named("fs.configure", "show or change path-specific storage rules")
+            .description("""
                 Shows the rules that control data placement and write restrictions per path. With -locationPrefix, updates one
                 rule: the given flags are overwritten and the rest are kept. A rule applies to every path that
                 starts with its prefix. Changes are saved only with -apply, and take effect immediately.
-                Example: fs.configure -locationPrefix=/logs/ -collection=logs -ttl=30d -apply""";
-    }
+                Example: fs.configure -locationPrefix=/logs/ -collection=logs -ttl=30d -apply""")
+            .flags(
+                    Flag.text("locationPrefix", "", "path prefix that the rule applies to, e.g. /logs/"),
+                    Flag.text("collection", "", "collection for new data"),
+                    Flag.text("replication", "", "replication, e.g. 001"),
+                    Flag.text("ttl", "", "TTL, e.g. 30d"),
+                    Flag.text("disk", "", "disk type: hdd, ssd or a custom tag"),
+                    Flag.text("dataCenter", "", "data center for new data"),
+                    Flag.text("rack", "", "rack for new data"),
+                    Flag.text("dataNode", "", "volume server for new data"),
+                    Flag.toggle("fsync", false, "acknowledge writes only after an fsync"),
+                    Flag.toggle("readOnly", false, "reject writes"),
+                    Flag.toggle("worm", false, "write once, read many: files are immutable once written"),
+                    Flag.unsigned("wormGracePeriod", 0, "seconds before a new file becomes immutable"),
+                    Flag.unsigned("wormRetentionTime", 0, "seconds that a file stays immutable; 0 means forever"),
+                    Flag.unsigned("maxFileNameLength", 0, "maximum file name length in bytes; 0 uses the default"),
+                    Flag.unsigned(
+                            "volumeGrowthCount",
+                            0,
+                            "number of volumes to create at a time; must be a multiple of the replica count"),
+                    Flag.toggle("delete", false, "delete the rule"),
+                    Flag.toggle("apply", false, "save the changes"))
+            .runs(FsConfigureCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private FsConfigureCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, IOException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, IOException {
         FilerClient filer = run.admin().filer().client();
         String prefix = run.flags().text("locationPrefix");
         boolean isChanging =

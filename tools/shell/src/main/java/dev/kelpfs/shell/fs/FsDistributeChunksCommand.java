@@ -6,7 +6,6 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.shell.command.CommandRun;
@@ -23,47 +22,31 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The {@code fs.distributeChunks} command. */
-public final class FsDistributeChunksCommand implements ShellCommand {
+final class FsDistributeChunksCommand {
     private static final String EVEN = "primary";
     private static final String ROUND_ROBIN = "round-robin";
 
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("path", "", "path of the file"),
-            Flag.unsigned("nodes", 0, "number of volume servers to use; 0 means all"),
-            Flag.text(
-                    "mode",
-                    EVEN,
-                    EVEN + ": equal number of chunks per server; " + ROUND_ROBIN
-                            + ": consecutive chunks on consecutive servers"),
-            Flag.toggle("apply", false, "move the chunks")));
-
-    @Override
-    public String name() {
-        return "fs.distributeChunks";
-    }
-
-    @Override
-    public String summary() {
-        return "distribute a file's chunks across volume servers";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "fs.distributeChunks", "distribute a file's chunks across volume servers")
+            .description("""
                 Moves the chunks of one large file so that concurrent reads are spread across all volume servers. A replicated
                 volume counts toward one of its servers. Prints the current and planned chunk count per server; -apply moves
                 the chunks. The file stays readable throughout.
-                Example: lock; fs.distributeChunks -path=/models/large.bin -apply""";
-    }
+                Example: lock; fs.distributeChunks -path=/models/large.bin -apply""")
+            .flags(
+                    Flag.text("path", "", "path of the file"),
+                    Flag.unsigned("nodes", 0, "number of volume servers to use; 0 means all"),
+                    Flag.text(
+                            "mode",
+                            EVEN,
+                            EVEN + ": equal number of chunks per server; " + ROUND_ROBIN
+                                    + ": consecutive chunks on consecutive servers"),
+                    Flag.toggle("apply", false, "move the chunks"))
+            .runs(FsDistributeChunksCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private FsDistributeChunksCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, IOException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, IOException {
         String path = Paths.resolve(run, run.required("path"));
         Entry file = Paths.entry(run, path);
         List<FileChunk> chunks = new ArrayList<>();

@@ -8,7 +8,6 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.shell.collection.KnownCollections;
 import dev.kelpfs.shell.command.CommandRun;
@@ -22,45 +21,29 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** The {@code fs.mergeVolumes} command. */
-public final class FsMergeVolumesCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("dir", "/", "process only files under this directory"),
-            Flag.text("fromVolumeId", "", "source volume to drain; defaults to all underused volumes"),
-            Flag.text("toVolumeId", "", "comma-separated target volume ids"),
-            Flag.text(
-                    "collection",
-                    "*",
-                    "merge only volumes in this collection; use _default for the unnamed collection"),
-            Flag.toggle("apply", false, "move the data")));
-
-    @Override
-    public String name() {
-        return "fs.mergeVolumes";
-    }
-
-    @Override
-    public String summary() {
-        return "merge underused volumes into other volumes";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class FsMergeVolumesCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "fs.mergeVolumes", "merge underused volumes into other volumes")
+            .description("""
                 Drains underused volumes by merging each into a fuller one with the same collection, replication, TTL and
                 disk type. Prints the plan; -apply executes it.
                 Files stay readable, because each is updated to point at the new volume
                 before its old data is deleted. Afterwards, run volume.deleteEmpty to remove the drained volumes.
-                Examples: fs.mergeVolumes; lock; fs.mergeVolumes -fromVolumeId=3 -toVolumeId=5,6 -apply""";
-    }
+                Examples: fs.mergeVolumes; lock; fs.mergeVolumes -fromVolumeId=3 -toVolumeId=5,6 -apply""")
+            .flags(
+                    Flag.text("dir", "/", "process only files under this directory"),
+                    Flag.text("fromVolumeId", "", "source volume to drain; defaults to all underused volumes"),
+                    Flag.text("toVolumeId", "", "comma-separated target volume ids"),
+                    Flag.text(
+                            "collection",
+                            "*",
+                            "merge only volumes in this collection; use _default for the unnamed collection"),
+                    Flag.toggle("apply", false, "move the data"))
+            .runs(FsMergeVolumesCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private FsMergeVolumesCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, IOException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, IOException {
         VolumeMerge merge = plan(run);
         List<String> plan = merge.describe();
         plan.forEach(run.out()::println);

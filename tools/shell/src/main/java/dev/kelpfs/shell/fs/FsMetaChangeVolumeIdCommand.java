@@ -7,7 +7,6 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -23,38 +22,24 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The {@code fs.meta.changeVolumeId} command. */
-public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("dir", "/", "process only files under this directory"),
-            Flag.text("mapping", "", "mapping file with one line per volume, e.g. 1 => 2"),
-            Flag.text("fromVolumeId", "", "old volume id; alternative to -mapping"),
-            Flag.text("toVolumeId", "", "new volume id; alternative to -mapping"),
-            Flag.toggle("apply", false, "save the updated entries"),
-            Flag.toggle("force", false, "update entries even if their data is missing from the new volume")));
-
-    @Override
-    public String name() {
-        return "fs.meta.changeVolumeId";
-    }
-
-    @Override
-    public String summary() {
-        return "change the volume ids in file metadata";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class FsMetaChangeVolumeIdCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "fs.meta.changeVolumeId", "change the volume ids in file metadata")
+            .description("""
                 Rewrites volume ids in all entries under a directory, for volumes that were renumbered, e.g. when imported
                 from another cluster. Without -apply, only lists the affected files. Before updating an entry, verifies that
                 its data exists in the new volume; any data in the old volume is deleted afterwards.
-                Example: fs.meta.changeVolumeId -dir=/pictures -fromVolumeId=3 -toVolumeId=17 -apply""";
-    }
+                Example: fs.meta.changeVolumeId -dir=/pictures -fromVolumeId=3 -toVolumeId=17 -apply""")
+            .flags(
+                    Flag.text("dir", "/", "process only files under this directory"),
+                    Flag.text("mapping", "", "mapping file with one line per volume, e.g. 1 => 2"),
+                    Flag.text("fromVolumeId", "", "old volume id; alternative to -mapping"),
+                    Flag.text("toVolumeId", "", "new volume id; alternative to -mapping"),
+                    Flag.toggle("apply", false, "save the updated entries"),
+                    Flag.toggle("force", false, "update entries even if their data is missing from the new volume"))
+            .runs(FsMetaChangeVolumeIdCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private FsMetaChangeVolumeIdCommand() {}
 
     /** Tally of updated and skipped files. */
     private static final class Counts {
@@ -62,9 +47,7 @@ public final class FsMetaChangeVolumeIdCommand implements ShellCommand {
         private final List<String> skipped = new ArrayList<>();
     }
 
-    @Override
-    public void run(CommandRun run) throws CommandException, IOException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, IOException {
         Map<Integer, Integer> volumes = mapping(run);
         FilerClient filer = run.admin().filer().client();
         ChunkCheck check = new ChunkCheck(run.session());

@@ -7,7 +7,6 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -19,41 +18,27 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The {@code fs.verify} command. */
-public final class FsVerifyCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.toggle("v", false, "also list healthy files"),
-            Flag.duration("modifyTimeAgo", "0", "check only files modified within this duration; 0 checks all"),
-            Flag.toggle(
-                    "metadataFromLog",
-                    false,
-                    "with -modifyTimeAgo: find files from the change log instead of scanning directories"),
-            CommandRun.FORMAT));
-
-    @Override
-    public String name() {
-        return "fs.verify";
-    }
-
-    @Override
-    public String summary() {
-        return "verify that file data exists on the volume servers";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class FsVerifyCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "fs.verify", "verify that file data exists on the volume servers")
+            .description("""
                 Checks that every replica of every chunk exists on its volume server, and lists the files with missing chunks.
                 Fails if there are any. Files modified during the check are skipped.
-                Example: fs.verify -modifyTimeAgo=24h /pictures""";
-    }
+                Example: fs.verify -modifyTimeAgo=24h /pictures""")
+            .flags(
+                    Flag.toggle("v", false, "also list healthy files"),
+                    Flag.duration("modifyTimeAgo", "0", "check only files modified within this duration; 0 checks all"),
+                    Flag.toggle(
+                            "metadataFromLog",
+                            false,
+                            "with -modifyTimeAgo: find files from the change log instead of scanning directories"),
+                    CommandRun.FORMAT)
+            .takesArguments()
+            .runs(FsVerifyCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private FsVerifyCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, IOException {
+    private static void run(CommandRun run) throws CommandException, IOException {
         boolean json = run.wantsJson();
         FilerClient filer = run.admin().filer().client();
         String path = Paths.oneOrCurrent(run);

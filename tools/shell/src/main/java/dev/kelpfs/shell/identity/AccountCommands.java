@@ -9,7 +9,6 @@ import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.Principal;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.iam.Account;
 import dev.kelpfs.wire.iam.Credential;
@@ -34,35 +33,29 @@ public final class AccountCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand(
-                        "s3.account.create",
-                        "create an account with a root user",
-                        """
+                ShellCommand.named("s3.account.create", "create an account with a root user")
+                        .description("""
                         The root user has full access within the account and none outside it. Use its key with aws iam to
                         create users, groups and roles, which other accounts cannot see. Cross-account bucket access must be
                         allowed by both accounts. The secret key is shown only once.
 
-                            s3.account.create -id=123456789012 -name=research""",
-                        List.of(
+                            s3.account.create -id=123456789012 -name=research""")
+                        .flags(
                                 Flag.text("id", "", "12-digit account ID; generated if empty"),
                                 Flag.text("name", "", "display name"),
                                 Flag.text("email", "", "email address, for use in ACLs"),
                                 Flag.text("access_key", "", "access key ID of the root user; generated if empty"),
-                                Flag.text("secret_key", "", "secret key of the root user; generated if empty")),
-                        AccountCommands::create),
-                new SimpleCommand(
-                        "s3.account.list",
-                        "list accounts that have a root user",
-                        "Lists account IDs, names and email addresses.",
-                        List.of(CommandRun.FORMAT),
-                        AccountCommands::list),
-                new SimpleCommand(
-                        "s3.account.delete",
-                        "delete an empty account",
-                        "Deletes an account and its root user. The account must have no other users,"
-                                + " groups, roles, policies or buckets.",
-                        List.of(ID),
-                        AccountCommands::delete));
+                                Flag.text("secret_key", "", "secret key of the root user; generated if empty"))
+                        .runs(AccountCommands::create),
+                ShellCommand.named("s3.account.list", "list accounts that have a root user")
+                        .description("Lists account IDs, names and email addresses.")
+                        .flags(CommandRun.FORMAT)
+                        .runs(AccountCommands::list),
+                ShellCommand.named("s3.account.delete", "delete an empty account")
+                        .description("Deletes an account and its root user. The account must have no other users,"
+                                + " groups, roles, policies or buckets.")
+                        .flags(ID)
+                        .runs(AccountCommands::delete));
     }
 
     private static String root(String id) throws CommandException {

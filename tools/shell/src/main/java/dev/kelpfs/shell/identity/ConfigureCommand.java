@@ -5,7 +5,6 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -20,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The {@code s3.configure} command. */
-public final class ConfigureCommand implements ShellCommand {
+public final class ConfigureCommand {
     private static final String ANONYMOUS = "anonymous";
     /** The actions that gateways recognize. Other actions are rejected because they would grant nothing. */
     private static final Set<String> ACTIONS = Set.of(
@@ -36,51 +35,36 @@ public final class ConfigureCommand implements ShellCommand {
             "PutBucketPolicy",
             "DeleteBucketPolicy");
 
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("user", "", "user name; if empty, show all users"),
-            Flag.text("actions", "", "allowed actions, e.g. Read,Write,List,Tagging,Admin"),
-            Flag.text("buckets", "", "buckets that the actions apply to, e.g. a,b; defaults to all"),
-            Flag.text("access_key", "", "access key ID"),
-            Flag.text("secret_key", "", "secret access key"),
-            Flag.text("account_id", "", "ID of the account that owns the user's objects"),
-            Flag.text("account_display_name", "", "account display name"),
-            Flag.text("account_email", "", "account email address"),
-            Flag.text("policies", "", "comma-separated policy names"),
-            Flag.toggle(
-                    "delete", false, "remove the given actions, key and policies; if none are given, delete the user"),
-            Flag.toggle("apply", false, "save the changes")));
-
-    @Override
-    public String name() {
-        return "s3.configure";
-    }
-
-    @Override
-    public String summary() {
-        return "create, update and delete S3 users";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static final ShellCommand COMMAND = ShellCommand.named("s3.configure", "create, update and delete S3 users")
+            .description("""
                 Adds actions, access keys and policies to a user, creating the user if needed. Changes take effect immediately.
                 The user anonymous applies to unauthenticated requests. Without -apply, does a dry run.
-                Example: s3.configure -user=anna -access_key=ANNA -secret_key=secret -actions=Read,Write,List -buckets=pictures -apply""";
-    }
+                Example: s3.configure -user=anna -access_key=ANNA -secret_key=secret -actions=Read,Write,List -buckets=pictures -apply""")
+            .flags(
+                    Flag.text("user", "", "user name; if empty, show all users"),
+                    Flag.text("actions", "", "allowed actions, e.g. Read,Write,List,Tagging,Admin"),
+                    Flag.text("buckets", "", "buckets that the actions apply to, e.g. a,b; defaults to all"),
+                    Flag.text("access_key", "", "access key ID"),
+                    Flag.text("secret_key", "", "secret access key"),
+                    Flag.text("account_id", "", "ID of the account that owns the user's objects"),
+                    Flag.text("account_display_name", "", "account display name"),
+                    Flag.text("account_email", "", "account email address"),
+                    Flag.text("policies", "", "comma-separated policy names"),
+                    Flag.toggle(
+                            "delete",
+                            false,
+                            "remove the given actions, key and policies; if none are given, delete the user"),
+                    Flag.toggle("apply", false, "save the changes"))
+            .runs(ConfigureCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private ConfigureCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, IOException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = UserCommands.files(run);
         FlagValues flags = run.flags();
         String name = flags.text("user");
         if (name.isEmpty()) {
-            if (FLAGS.flags().stream().anyMatch(flag -> flags.isExplicitlySet(flag.name()))) {
+            if (COMMAND.flags().flags().stream().anyMatch(flag -> flags.isExplicitlySet(flag.name()))) {
                 throw new CommandException("-user is required; run without flags to show all users");
             }
             for (String userName : files.names(IdentityFiles.USERS))

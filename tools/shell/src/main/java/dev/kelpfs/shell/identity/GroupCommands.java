@@ -9,7 +9,6 @@ import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.wire.iam.Credential;
 import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
@@ -35,54 +34,39 @@ public final class GroupCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand(
-                        "s3.group.create",
-                        "create a group",
-                        "Creates a group. Members inherit the group's policies.",
-                        List.of(NAME, Flag.text("policies", "", "policy names, e.g. a,b")),
-                        run -> IdentityChanges.apply(run.admin(), files -> create(run, files))),
-                new SimpleCommand(
-                        "s3.group.list",
-                        "list groups",
-                        "Lists the names of all groups.",
-                        List.of(),
-                        run -> UserCommands.files(run)
+                ShellCommand.named("s3.group.create", "create a group")
+                        .description("Creates a group. Members inherit the group's policies.")
+                        .flags(NAME, Flag.text("policies", "", "policy names, e.g. a,b"))
+                        .runs(run -> IdentityChanges.apply(run.admin(), files -> create(run, files))),
+                ShellCommand.named("s3.group.list", "list groups")
+                        .description("Lists the names of all groups.")
+                        .runs(run -> UserCommands.files(run)
                                 .names(IdentityFiles.GROUPS)
                                 .forEach(run.out()::println)),
-                new SimpleCommand(
-                        "s3.group.show",
-                        "show a group",
-                        "Shows a group's members and policies as JSON.",
-                        List.of(NAME),
-                        run -> run.out()
+                ShellCommand.named("s3.group.show", "show a group")
+                        .description("Shows a group's members and policies as JSON.")
+                        .flags(NAME)
+                        .runs(run -> run.out()
                                 .println(JsonFormat.printer()
                                         .preservingProtoFieldNames()
                                         .print(group(UserCommands.files(run), run.required("name"))))),
-                new SimpleCommand(
-                        "s3.group.delete",
-                        "delete a group",
-                        "Deletes a group. The group must have no members.",
-                        List.of(NAME),
-                        run -> IdentityChanges.apply(run.admin(), files -> delete(run, files))),
-                new SimpleCommand(
-                        "s3.group.add-user",
-                        "add a user to a group",
-                        "Example: s3.group.add-user -group=readers -user=anna",
-                        List.of(GROUP, USER),
-                        run -> IdentityChanges.apply(run.admin(), files -> addUser(run, files))),
-                new SimpleCommand(
-                        "s3.group.remove-user",
-                        "remove a user from a group",
-                        "Example: s3.group.remove-user -group=readers -user=anna",
-                        List.of(GROUP, USER),
-                        run -> IdentityChanges.apply(run.admin(), files -> removeUser(run, files))),
-                new SimpleCommand(
-                        "s3.serviceaccount.create",
-                        "create a service account for a user",
-                        "Creates an access key with the parent user's permissions or a subset of its"
+                ShellCommand.named("s3.group.delete", "delete a group")
+                        .description("Deletes a group. The group must have no members.")
+                        .flags(NAME)
+                        .runs(run -> IdentityChanges.apply(run.admin(), files -> delete(run, files))),
+                ShellCommand.named("s3.group.add-user", "add a user to a group")
+                        .description("Example: s3.group.add-user -group=readers -user=anna")
+                        .flags(GROUP, USER)
+                        .runs(run -> IdentityChanges.apply(run.admin(), files -> addUser(run, files))),
+                ShellCommand.named("s3.group.remove-user", "remove a user from a group")
+                        .description("Example: s3.group.remove-user -group=readers -user=anna")
+                        .flags(GROUP, USER)
+                        .runs(run -> IdentityChanges.apply(run.admin(), files -> removeUser(run, files))),
+                ShellCommand.named("s3.serviceaccount.create", "create a service account for a user")
+                        .description("Creates an access key with the parent user's permissions or a subset of its"
                                 + " actions, and an optional expiry.\nExample: s3.serviceaccount.create -user=anna"
-                                + " -actions=Read -expiry=720h",
-                        List.of(
+                                + " -actions=Read -expiry=720h")
+                        .flags(
                                 USER,
                                 Flag.text("description", "", "description of the service account"),
                                 Flag.text(
@@ -90,52 +74,38 @@ public final class GroupCommands {
                                         "",
                                         "subset of Read,Write,List,Tagging,Admin;"
                                                 + " defaults to all of the user's permissions"),
-                                Flag.duration("expiry", "0s", "validity period of the key; 0 means it never expires")),
-                        GroupCommands::createAccount),
-                new SimpleCommand(
-                        "s3.serviceaccount.list",
-                        "list service accounts",
-                        "Lists the IDs of all service accounts.",
-                        List.of(),
-                        run -> UserCommands.files(run)
+                                Flag.duration("expiry", "0s", "validity period of the key; 0 means it never expires"))
+                        .runs(GroupCommands::createAccount),
+                ShellCommand.named("s3.serviceaccount.list", "list service accounts")
+                        .description("Lists the IDs of all service accounts.")
+                        .runs(run -> UserCommands.files(run)
                                 .names(IdentityFiles.SERVICE_ACCOUNTS)
                                 .forEach(run.out()::println)),
-                new SimpleCommand(
-                        "s3.serviceaccount.show",
-                        "show a service account",
-                        "Shows a service account as JSON, without its secret key.",
-                        List.of(ID),
-                        GroupCommands::showAccount),
-                new SimpleCommand(
-                        "s3.serviceaccount.delete",
-                        "delete a service account",
-                        "Deletes a service account and revokes its access key.",
-                        List.of(ID),
-                        run -> IdentityChanges.apply(
+                ShellCommand.named("s3.serviceaccount.show", "show a service account")
+                        .description("Shows a service account as JSON, without its secret key.")
+                        .flags(ID)
+                        .runs(GroupCommands::showAccount),
+                ShellCommand.named("s3.serviceaccount.delete", "delete a service account")
+                        .description("Deletes a service account and revokes its access key.")
+                        .flags(ID)
+                        .runs(run -> IdentityChanges.apply(
                                 run.admin(),
                                 files -> files.delete(IdentityFiles.SERVICE_ACCOUNTS, run.required("id")))),
-                new SimpleCommand(
-                        "s3.iam.export",
-                        "export all users, groups and policies to a file",
-                        "The file contains all secret keys and is readable only by its owner.",
-                        List.of(Flag.text("file", "", "output file")),
-                        GroupCommands::exportAll),
-                new SimpleCommand(
-                        "s3.iam.import",
-                        "replace all users, groups and policies from a file",
-                        "Replaces the entire IAM configuration with the contents of a file written by"
-                                + " s3.iam.export. Without -apply, only shows the counts.",
-                        List.of(
+                ShellCommand.named("s3.iam.export", "export all users, groups and policies to a file")
+                        .description("The file contains all secret keys and is readable only by its owner.")
+                        .flags(Flag.text("file", "", "output file"))
+                        .runs(GroupCommands::exportAll),
+                ShellCommand.named("s3.iam.import", "replace all users, groups and policies from a file")
+                        .description("Replaces the entire IAM configuration with the contents of a file written by"
+                                + " s3.iam.export. Without -apply, only shows the counts.")
+                        .flags(
                                 Flag.text("file", "", "input file"),
-                                Flag.toggle("apply", false, "replace the current configuration")),
-                        GroupCommands::importAll),
-                new SimpleCommand(
-                        "s3.config.show",
-                        "show a summary of users, groups and policies",
-                        "Lists the names of the users, policies, groups and service accounts stored by"
-                                + " s3.configure and related commands.",
-                        List.of(),
-                        run -> {
+                                Flag.toggle("apply", false, "replace the current configuration"))
+                        .runs(GroupCommands::importAll),
+                ShellCommand.named("s3.config.show", "show a summary of users, groups and policies")
+                        .description("Lists the names of the users, policies, groups and service accounts stored by"
+                                + " s3.configure and related commands.")
+                        .runs(run -> {
                             for (String kind : KINDS) {
                                 List<String> names = UserCommands.files(run).names(kind);
                                 run.out()

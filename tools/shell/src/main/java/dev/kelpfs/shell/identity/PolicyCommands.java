@@ -9,7 +9,6 @@ import dev.kelpfs.flags.Flag;
 import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
 import java.io.IOException;
@@ -36,80 +35,66 @@ public final class PolicyCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand(
-                        "s3.policy",
-                        "create, show, list and delete IAM policies",
-                        "Manages identity-based policies: AWS policy documents without a Principal, which"
+                ShellCommand.named("s3.policy", "create, show, list and delete IAM policies")
+                        .description("Manages identity-based policies: AWS policy documents without a Principal, which"
                                 + " apply to the identities they are attached to.\nExample: s3.policy -put"
-                                + " -name=readers -file=readers.json",
-                        List.of(
+                                + " -name=readers -file=readers.json")
+                        .flags(
                                 Flag.toggle("put", false, "create or update the policy from -file"),
                                         Flag.toggle("get", false, "show a policy"),
                                 Flag.toggle("list", false, "list policy names"),
                                         Flag.toggle("delete", false, "delete a policy"),
-                                Flag.text("name", "", "policy name"), Flag.text("file", "", "local JSON policy file")),
-                        PolicyCommands::policy),
-                new SimpleCommand(
-                        "s3.policy.attach",
-                        "attach a policy to a user",
-                        "Example: s3.policy.attach -policy=readers -user=anna",
-                        List.of(POLICY, USER),
-                        PolicyCommands::attach),
-                new SimpleCommand(
-                        "s3.policy.detach",
-                        "detach a policy from a user",
-                        "Example: s3.policy.detach -policy=readers -user=anna",
-                        List.of(POLICY, USER),
-                        run -> UserCommands.change(run, "user", (_, user) -> detach(user, run.required("policy")))),
-                new SimpleCommand(
-                        "s3.user.provision",
-                        "create a user with access to one bucket",
-                        "Creates a user, an access key, and a policy that grants a role on one bucket:"
+                                Flag.text("name", "", "policy name"), Flag.text("file", "", "local JSON policy file"))
+                        .mutatesOnlyWith("put", "delete")
+                        .runs(PolicyCommands::policy),
+                ShellCommand.named("s3.policy.attach", "attach a policy to a user")
+                        .description("Example: s3.policy.attach -policy=readers -user=anna")
+                        .flags(POLICY, USER)
+                        .runs(PolicyCommands::attach),
+                ShellCommand.named("s3.policy.detach", "detach a policy from a user")
+                        .description("Example: s3.policy.detach -policy=readers -user=anna")
+                        .flags(POLICY, USER)
+                        .runs(run ->
+                                UserCommands.change(run, "user", (_, user) -> detach(user, run.required("policy")))),
+                ShellCommand.named("s3.user.provision", "create a user with access to one bucket")
+                        .description("Creates a user, an access key, and a policy that grants a role on one bucket:"
                                 + " readonly, readwrite or admin.\nExample: s3.user.provision -name=web"
-                                + " -bucket=pictures -role=readonly",
-                        List.of(
+                                + " -bucket=pictures -role=readonly")
+                        .flags(
                                 Flag.text("name", "", "name of the new user"),
                                 BUCKET,
                                 Flag.text("role", "readwrite", "readonly, readwrite or admin"),
                                 Flag.text("access_key", "", "access key ID; generated if empty"),
-                                Flag.text("secret_key", "", "secret access key; generated if empty")),
-                        PolicyCommands::provision),
-                new SimpleCommand(
-                        "s3.bucket.access",
-                        "show or set a user's permissions on a bucket",
-                        "Shows a user's permissions on a bucket. Use -access to set them: any of Read,"
+                                Flag.text("secret_key", "", "secret access key; generated if empty"))
+                        .runs(PolicyCommands::provision),
+                ShellCommand.named("s3.bucket.access", "show or set a user's permissions on a bucket")
+                        .description("Shows a user's permissions on a bucket. Use -access to set them: any of Read,"
                                 + " Write, List, Tagging and Admin, or none.\nExample: s3.bucket.access"
-                                + " -name=pictures -user=anna -access=Read,List",
-                        List.of(
+                                + " -name=pictures -user=anna -access=Read,List")
+                        .flags(
                                 Flag.text("name", "", "bucket name"),
                                 USER,
-                                Flag.text("access", "", "comma-separated actions, or none")),
-                        PolicyCommands::access),
-                new SimpleCommand(
-                        "s3.anonymous.set",
-                        "set anonymous access to a bucket",
-                        "Sets the permissions of unauthenticated requests: any of Read, Write, List and"
-                                + " Tagging, or none.\nExample: s3.anonymous.set -bucket=public -access=Read,List",
-                        List.of(BUCKET, Flag.text("access", "", "comma-separated actions, or none")),
-                        PolicyCommands::setAnonymous),
-                new SimpleCommand(
-                        "s3.anonymous.get",
-                        "show anonymous access to a bucket",
-                        "Shows the permissions of unauthenticated requests on a bucket.",
-                        List.of(BUCKET),
-                        run -> run.out()
+                                Flag.text("access", "", "comma-separated actions, or none"))
+                        .mutatesOnlyWith("access")
+                        .runs(PolicyCommands::access),
+                ShellCommand.named("s3.anonymous.set", "set anonymous access to a bucket")
+                        .description("Sets the permissions of unauthenticated requests: any of Read, Write, List and"
+                                + " Tagging, or none.\nExample: s3.anonymous.set -bucket=public -access=Read,List")
+                        .flags(BUCKET, Flag.text("access", "", "comma-separated actions, or none"))
+                        .runs(PolicyCommands::setAnonymous),
+                ShellCommand.named("s3.anonymous.get", "show anonymous access to a bucket")
+                        .description("Shows the permissions of unauthenticated requests on a bucket.")
+                        .flags(BUCKET)
+                        .runs(run -> run.out()
                                 .println(String.join(
                                         ",",
                                         anonymous(UserCommands.files(run)).getActionsList().stream()
                                                 .filter(action -> isFor(
                                                         action, run.flags().text("bucket")))
                                                 .toList()))),
-                new SimpleCommand(
-                        "s3.anonymous.list",
-                        "list anonymous access for all buckets",
-                        "Lists all permissions of unauthenticated requests.",
-                        List.of(),
-                        run -> anonymous(UserCommands.files(run))
+                ShellCommand.named("s3.anonymous.list", "list anonymous access for all buckets")
+                        .description("Lists all permissions of unauthenticated requests.")
+                        .runs(run -> anonymous(UserCommands.files(run))
                                 .getActionsList()
                                 .forEach(run.out()::println)));
     }

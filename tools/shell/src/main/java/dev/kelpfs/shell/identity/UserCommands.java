@@ -7,7 +7,6 @@ import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.wire.iam.Credential;
 import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
@@ -29,58 +28,43 @@ public final class UserCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand(
-                        "s3.user.create",
-                        "create a user with an access key",
-                        "Creates a user with no permissions; grant them with s3.configure or"
+                ShellCommand.named("s3.user.create", "create a user with an access key")
+                        .description("Creates a user with no permissions; grant them with s3.configure or"
                                 + " s3.policy.attach. The secret key is shown only once.\nExample: s3.user.create"
-                                + " -name=anna",
-                        List.of(NAME, KEY, SECRET),
-                        UserCommands::create),
-                new SimpleCommand(
-                        "s3.user.list",
-                        "list users",
-                        "Lists the users stored in the filer, with their access keys and permissions."
-                                + " Secret keys are not shown.",
-                        List.of(CommandRun.FORMAT),
-                        UserCommands::list),
-                new SimpleCommand(
-                        "s3.user.show",
-                        "show a user",
-                        "Shows a user as JSON, without secret keys.",
-                        List.of(NAME),
-                        run -> run.json(describe(required(files(run), run.required("name"))))),
-                new SimpleCommand(
-                        "s3.user.enable",
-                        "enable a user",
-                        "Re-enables a disabled user and its access keys.",
-                        List.of(NAME),
-                        run -> change(run, "name", (_, user) -> user.setDisabled(false))),
-                new SimpleCommand(
-                        "s3.user.disable",
-                        "disable a user",
-                        "Denies all of a user's access keys until the user is re-enabled with s3.user.enable.",
-                        List.of(NAME),
-                        run -> change(run, "name", (_, user) -> user.setDisabled(true))),
-                new SimpleCommand(
-                        "s3.user.delete",
-                        "delete a user",
-                        "Deletes a user and its access keys, and removes it from all groups.",
-                        List.of(NAME),
-                        UserCommands::delete),
-                new SimpleCommand(
-                        "s3.accesskey.create",
-                        "create an access key for a user",
-                        "Creates an additional access key for a user. The secret key is shown only"
-                                + " once.\nExample: s3.accesskey.create -user=anna",
-                        List.of(USER, KEY, SECRET),
-                        UserCommands::createKey),
-                new SimpleCommand(
-                        "s3.accesskey.list",
-                        "list a user's access keys",
-                        "Lists the IDs of a user's access keys.",
-                        List.of(USER),
-                        run -> {
+                                + " -name=anna")
+                        .flags(NAME, KEY, SECRET)
+                        .runs(UserCommands::create),
+                ShellCommand.named("s3.user.list", "list users")
+                        .description("Lists the users stored in the filer, with their access keys and permissions."
+                                + " Secret keys are not shown.")
+                        .flags(CommandRun.FORMAT)
+                        .runs(UserCommands::list),
+                ShellCommand.named("s3.user.show", "show a user")
+                        .description("Shows a user as JSON, without secret keys.")
+                        .flags(NAME)
+                        .runs(run -> run.json(describe(required(files(run), run.required("name"))))),
+                ShellCommand.named("s3.user.enable", "enable a user")
+                        .description("Re-enables a disabled user and its access keys.")
+                        .flags(NAME)
+                        .runs(run -> change(run, "name", (_, user) -> user.setDisabled(false))),
+                ShellCommand.named("s3.user.disable", "disable a user")
+                        .description(
+                                "Denies all of a user's access keys until the user is re-enabled with s3.user.enable.")
+                        .flags(NAME)
+                        .runs(run -> change(run, "name", (_, user) -> user.setDisabled(true))),
+                ShellCommand.named("s3.user.delete", "delete a user")
+                        .description("Deletes a user and its access keys, and removes it from all groups.")
+                        .flags(NAME)
+                        .runs(UserCommands::delete),
+                ShellCommand.named("s3.accesskey.create", "create an access key for a user")
+                        .description("Creates an additional access key for a user. The secret key is shown only"
+                                + " once.\nExample: s3.accesskey.create -user=anna")
+                        .flags(USER, KEY, SECRET)
+                        .runs(UserCommands::createKey),
+                ShellCommand.named("s3.accesskey.list", "list a user's access keys")
+                        .description("Lists the IDs of a user's access keys.")
+                        .flags(USER)
+                        .runs(run -> {
                             for (Credential key :
                                     required(files(run), run.required("user")).getCredentialsList()) {
                                 run.out()
@@ -88,18 +72,14 @@ public final class UserCommands {
                                                 + (key.getStatus().isEmpty() ? "Active" : key.getStatus()));
                             }
                         }),
-                new SimpleCommand(
-                        "s3.accesskey.delete",
-                        "delete an access key",
-                        "Deletes an access key. Requests signed with it are denied from then on.",
-                        List.of(USER, KEY),
-                        UserCommands::deleteKey),
-                new SimpleCommand(
-                        "s3.accesskey.rotate",
-                        "rotate an access key",
-                        "Creates a new access key for a user and deletes the given one.",
-                        List.of(USER, KEY),
-                        UserCommands::rotate));
+                ShellCommand.named("s3.accesskey.delete", "delete an access key")
+                        .description("Deletes an access key. Requests signed with it are denied from then on.")
+                        .flags(USER, KEY)
+                        .runs(UserCommands::deleteKey),
+                ShellCommand.named("s3.accesskey.rotate", "rotate an access key")
+                        .description("Creates a new access key for a user and deletes the given one.")
+                        .flags(USER, KEY)
+                        .runs(UserCommands::rotate));
     }
 
     static IdentityFiles files(CommandRun run) throws ServerCallException {

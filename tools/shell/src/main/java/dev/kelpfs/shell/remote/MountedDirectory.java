@@ -36,13 +36,13 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
 
     /** Runs a command on the directory given by {@code -dir}. */
     static void run(CommandRun run, Work work) throws CommandException, ServerCallException {
-        run.rejectArguments();
+
         run(run, List.of(path(run)), work);
     }
 
     /** Runs a command on the directory given by {@code -dir}, or on all mounts if the flag is empty. */
     static void runOnAll(CommandRun run, Work work) throws CommandException, ServerCallException {
-        run.rejectArguments();
+
         if (!run.flags().text("dir").isEmpty()) {
             run(run, List.of(path(run)), work);
             return;

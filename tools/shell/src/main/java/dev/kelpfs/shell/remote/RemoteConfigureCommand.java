@@ -6,7 +6,6 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteStorages;
@@ -22,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The {@code remote.configure} command. Source: docs/protocol/shell.md, Command overview. */
-public final class RemoteConfigureCommand implements ShellCommand {
+final class RemoteConfigureCommand {
     /** Maps a flag prefix to its field prefix in {@link RemoteConf}, where the two differ. */
     private static final Map<String, String> PREFIXES = Map.of("b2", "backblaze");
     /** Maps flag names to {@link RemoteConf} field names, for flags that do not follow the naming convention. */
@@ -53,48 +52,19 @@ public final class RemoteConfigureCommand implements ShellCommand {
             KEYS));
     private static final Set<String> SECRETS = Set.of("key", "credentials", "id");
 
-    @Override
-    public String name() {
-        return "remote.configure";
-    }
-
-    @Override
-    public String summary() {
-        return "configure or list remote storage";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named("remote.configure", "configure or list remote storage")
+            .description("""
                 Creates or replaces a remote storage configuration, whose buckets can then be mounted. Without -name, lists
                 all configurations with secrets redacted. -type selects the provider; use s3 for any S3-compatible service.
 
-                    remote.configure -name=cloud1 -type=s3 -s3.access_key=xyz -s3.secret_key=yyy -s3.endpoint=https://s3.example.com""";
-    }
+                    remote.configure -name=cloud1 -type=s3 -s3.access_key=xyz -s3.secret_key=yyy -s3.endpoint=https://s3.example.com""")
+            .flags(allFlags())
+            .mutatesOnlyWith("name")
+            .runs(RemoteConfigureCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        List<Flag> flags = new ArrayList<>(List.of(
-                Flag.text("name", "", "name of the remote storage; letters and digits only"),
-                Flag.text(
-                        "type", "s3", "s3, azure, gcs, b2, aliyun, tencent, baidu, wasabi, filebase, storj or contabo"),
-                Flag.toggle("delete", false, "delete the configuration"),
-                Flag.text("s3.access_key", "", "access key; leave empty for anonymous access"),
-                Flag.text("s3.secret_key", "", "secret key"),
-                Flag.text("s3.region", "us-east-2", "region"),
-                Flag.text("s3.endpoint", "", "endpoint URL; defaults to Amazon S3"),
-                Flag.text("s3.storage_class", "", "storage class for uploaded objects"),
-                Flag.toggle("s3.force_path_style", true, "use path-style bucket addressing"),
-                Flag.toggle("s3.v4_signature", false, "no effect; requests always use Signature Version 4"),
-                Flag.toggle("s3.support_tagging", true, "whether the service supports object tagging")));
-        PROVIDERS.forEach((provider, keys) ->
-                keys.forEach(key -> flags.add(Flag.text(provider + "." + key, "", key.replace('_', ' ')))));
-        return FlagTable.bare(flags);
-    }
+    private RemoteConfigureCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         FlagValues flags = run.flags();
         try {
             RemoteDefinitions definitions = new RemoteDefinitions(
@@ -116,7 +86,7 @@ public final class RemoteConfigureCommand implements ShellCommand {
     }
 
     /** Builds the configuration from flags; flag {@code a.b_c} maps to field {@code a_b_c}. */
-    private RemoteConf definition(FlagValues flags) throws CommandException, IOException {
+    private static RemoteConf definition(FlagValues flags) throws CommandException, IOException {
         String type = flags.text("type");
         if (!type.equals("s3") && !PROVIDERS.containsKey(type)) {
             throw new CommandException(
@@ -124,7 +94,7 @@ public final class RemoteConfigureCommand implements ShellCommand {
         }
         RemoteConf.Builder storage =
                 RemoteConf.newBuilder().setName(flags.text("name")).setType(type);
-        for (Flag flag : flags().flags()) {
+        for (Flag flag : COMMAND.flags().flags()) {
             if (!flag.name().startsWith(type + ".")) {
                 if (flag.name().indexOf('.') < 0 || !flags.isExplicitlySet(flag.name())) continue;
                 throw new CommandException("-" + flag.name() + " does not apply to -type=" + type);
@@ -166,5 +136,24 @@ public final class RemoteConfigureCommand implements ShellCommand {
                     field.getName(), SECRETS.contains(last) && !field.getName().endsWith("project_id") ? "***" : value);
         });
         return redacted;
+    }
+
+    private static List<Flag> allFlags() {
+        List<Flag> flags = new ArrayList<>(List.of(
+                Flag.text("name", "", "name of the remote storage; letters and digits only"),
+                Flag.text(
+                        "type", "s3", "s3, azure, gcs, b2, aliyun, tencent, baidu, wasabi, filebase, storj or contabo"),
+                Flag.toggle("delete", false, "delete the configuration"),
+                Flag.text("s3.access_key", "", "access key; leave empty for anonymous access"),
+                Flag.text("s3.secret_key", "", "secret key"),
+                Flag.text("s3.region", "us-east-2", "region"),
+                Flag.text("s3.endpoint", "", "endpoint URL; defaults to Amazon S3"),
+                Flag.text("s3.storage_class", "", "storage class for uploaded objects"),
+                Flag.toggle("s3.force_path_style", true, "use path-style bucket addressing"),
+                Flag.toggle("s3.v4_signature", false, "no effect; requests always use Signature Version 4"),
+                Flag.toggle("s3.support_tagging", true, "whether the service supports object tagging")));
+        PROVIDERS.forEach((provider, keys) ->
+                keys.forEach(key -> flags.add(Flag.text(provider + "." + key, "", key.replace('_', ' ')))));
+        return flags;
     }
 }

@@ -2,7 +2,6 @@ package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
@@ -12,45 +11,32 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code remote.copy.local} command. Source: docs/protocol/shell.md, Command overview. */
-public final class RemoteCopyLocalCommand implements ShellCommand {
-    @Override
-    public String name() {
-        return "remote.copy.local";
-    }
-
-    @Override
-    public String summary() {
-        return "upload local files that are missing from a mounted bucket";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class RemoteCopyLocalCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "remote.copy.local", "upload local files that are missing from a mounted bucket")
+            .description("""
                 Does a one-time upload of the files in a mounted directory that are missing remotely; weed filer.remote.sync
                 does this continuously and tracks changes. With -delete, remote objects with no local file are deleted after
                 the upload; run remote.meta.sync first, or objects added by other clients will be deleted too.
 
-                    remote.copy.local -dir=/buckets/photos -dryRun""";
-    }
+                    remote.copy.local -dir=/buckets/photos -dryRun""")
+            .flags(FileFilter.FLAGS)
+            .flags(
+                    Flag.text("dir", "", "mounted directory or one of its subdirectories"),
+                    Flag.toggle("forceUpdate", false, "also upload files that exist remotely, overwriting them"),
+                    Flag.toggle(
+                            "delete",
+                            false,
+                            "also delete remote objects that have no local file; only the name filters apply to them"),
+                    Flag.toggle("dryRun", false, "only list the planned operations"),
+                    Flag.integer("concurrent", 0, "upload concurrency")
+                            .unneeded(
+                                    "files are uploaded one at a time; weed filer.remote.sync uploads 32 in parallel"))
+            .runs(RemoteCopyLocalCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        List<Flag> flags = new ArrayList<>(FileFilter.FLAGS);
-        flags.add(Flag.text("dir", "", "mounted directory or one of its subdirectories"));
-        flags.add(Flag.toggle("forceUpdate", false, "also upload files that exist remotely, overwriting them"));
-        flags.add(Flag.toggle(
-                "delete",
-                false,
-                "also delete remote objects that have no local file; only the name filters apply to them"));
-        flags.add(Flag.toggle("dryRun", false, "only list the planned operations"));
-        flags.add(Flag.integer("concurrent", 0, "upload concurrency")
-                .unneeded("files are uploaded one at a time; weed filer.remote.sync uploads 32 in parallel"));
-        return FlagTable.bare(flags);
-    }
+    private RemoteCopyLocalCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, IOException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, IOException, InterruptedException {
         FileFilter filter = FileFilter.of(run);
         String directory = MountedDirectory.path(run);
         try (BucketUpdate update = BucketUpdate.of(

@@ -3,7 +3,6 @@ package dev.kelpfs.shell.remote;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -12,48 +11,33 @@ import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** The {@code remote.mount.buckets} command. Source: docs/protocol/shell.md, Command overview. */
-public final class RemoteMountBucketsCommand implements ShellCommand {
+final class RemoteMountBucketsCommand {
     /** Suffix that {@code weed filer.remote.gateway} appends to the names of buckets that it creates. */
     private static final Pattern RANDOM_SUFFIX = Pattern.compile("-\\d{4}$");
 
-    @Override
-    public String name() {
-        return "remote.mount.buckets";
-    }
-
-    @Override
-    public String summary() {
-        return "mount all remote buckets as local buckets";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "remote.mount.buckets", "mount all remote buckets as local buckets")
+            .description("""
                 Mounts each remote bucket as a local bucket with the same name; see remote.mount. Buckets that are already
                 mounted are skipped. Without -apply, only lists the buckets.
 
-                    remote.mount.buckets -remote=cloud1 -bucketPattern=photos-* -apply""";
-    }
+                    remote.mount.buckets -remote=cloud1 -bucketPattern=photos-* -apply""")
+            .flags(
+                    Flag.text("remote", "", "name of the remote storage"),
+                    Flag.text("bucketPattern", "", "mount only buckets that match this pattern, e.g. photos-*"),
+                    Flag.toggle("trimBucketSuffix", true, "strip the four-digit suffix added by filer.remote.gateway"),
+                    Flag.toggle("apply", false, "mount the buckets; without this flag, do a dry run"))
+            .runs(RemoteMountBucketsCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FlagTable.bare(List.of(
-                Flag.text("remote", "", "name of the remote storage"),
-                Flag.text("bucketPattern", "", "mount only buckets that match this pattern, e.g. photos-*"),
-                Flag.toggle("trimBucketSuffix", true, "strip the four-digit suffix added by filer.remote.gateway"),
-                Flag.toggle("apply", false, "mount the buckets; without this flag, do a dry run")));
-    }
+    private RemoteMountBucketsCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, IOException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, IOException {
         FilerClient filer = run.admin().filer().client();
         RemoteDefinitions definitions = new RemoteDefinitions(filer, run.admin().clock());
         String storage = run.required("remote");

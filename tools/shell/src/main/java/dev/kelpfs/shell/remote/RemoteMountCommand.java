@@ -4,7 +4,6 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -21,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The {@code remote.mount} command. Source: docs/protocol/shell.md, Command overview. */
-public final class RemoteMountCommand implements ShellCommand {
+final class RemoteMountCommand {
     /** File mode of a new directory. */
     private static final int DIRECTORY_MODE = 1 << 31 | 0771;
     /** Limits on the search for a probe file, which is fetched to verify that the filer can read the remote storage. */
@@ -30,41 +29,28 @@ public final class RemoteMountCommand implements ShellCommand {
     private static final int MAX_PROBE_DEPTH = 10;
     private static final long MAX_PROBE_BYTES = 1 << 20;
 
-    @Override
-    public String name() {
-        return "remote.mount";
-    }
-
-    @Override
-    public String summary() {
-        return "mount a remote bucket as a directory, or list mounts";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "remote.mount", "mount a remote bucket as a directory, or list mounts")
+            .description("""
                 Exposes a remote bucket, or a path within it, as a local directory. Metadata is available
                 immediately; a file's content is cached in the cluster on first read. weed filer.remote.sync writes changes
                 back.
 
-                    remote.mount -dir=/buckets/photos -remote=cloud1/photos""";
-    }
+                    remote.mount -dir=/buckets/photos -remote=cloud1/photos""")
+            .flags(
+                    Flag.text("dir", "", "mount point to create; if empty, list the mounts"),
+                    Flag.text("remote", "", "storage/bucket or storage/bucket/path"),
+                    Flag.toggle("nonempty", false, "allow mounting on a non-empty directory"),
+                    Flag.text("metadataStrategy", "eager", "when to load metadata: eager or lazy")
+                            .unneeded("metadata is always loaded eagerly; use remote.meta.sync to refresh it"),
+                    Flag.integer("listingCacheTTL", 0, "listing cache TTL in seconds")
+                            .unneeded("metadata is kept until remote.meta.sync refreshes it"))
+            .mutatesOnlyWith("dir")
+            .runs(RemoteMountCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FlagTable.bare(List.of(
-                Flag.text("dir", "", "mount point to create; if empty, list the mounts"),
-                Flag.text("remote", "", "storage/bucket or storage/bucket/path"),
-                Flag.toggle("nonempty", false, "allow mounting on a non-empty directory"),
-                Flag.text("metadataStrategy", "eager", "when to load metadata: eager or lazy")
-                        .unneeded("metadata is always loaded eagerly; use remote.meta.sync to refresh it"),
-                Flag.integer("listingCacheTTL", 0, "listing cache TTL in seconds")
-                        .unneeded("metadata is kept until remote.meta.sync refreshes it")));
-    }
+    private RemoteMountCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         FilerClient filer = run.admin().filer().client();
         RemoteDefinitions definitions = new RemoteDefinitions(filer, run.admin().clock());
         try {

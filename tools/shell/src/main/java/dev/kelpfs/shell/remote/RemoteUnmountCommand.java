@@ -6,7 +6,6 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -21,39 +20,27 @@ import java.util.Map;
 import java.util.Set;
 
 /** The {@code remote.unmount} command. Source: docs/protocol/shell.md, Command overview. */
-public final class RemoteUnmountCommand implements ShellCommand {
+final class RemoteUnmountCommand {
     private static final int MAX_LISTED = 10;
     private static final int PAGE_SIZE = 1000;
 
-    @Override
-    public String name() {
-        return "remote.unmount";
-    }
-
-    @Override
-    public String summary() {
-        return "unmount a remote bucket without modifying it";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "remote.unmount", "unmount a remote bucket without modifying it")
+            .description("""
                 Unmounts a directory and removes the files that came from the remote storage, which is not modified.
                 Rejected if some content exists only locally, because it was not written back or was deleted remotely;
                 -force unmounts anyway and keeps those files.
 
-                    remote.unmount -dir=/buckets/photos""";
-    }
+                    remote.unmount -dir=/buckets/photos""")
+            .flags(
+                    Flag.text("dir", "", "mounted directory"),
+                    Flag.toggle(
+                            "force", false, "unmount even if some content exists only locally; those files are kept"))
+            .runs(RemoteUnmountCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FlagTable.bare(List.of(
-                Flag.text("dir", "", "mounted directory"),
-                Flag.toggle("force", false, "unmount even if some content exists only locally; those files are kept")));
-    }
+    private RemoteUnmountCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         MountedDirectory.run(run, directory -> {
             if (!directory.definitions().mounts().all().containsKey(directory.path())) {
                 throw new CommandException(

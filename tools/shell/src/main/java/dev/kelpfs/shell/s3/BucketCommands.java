@@ -11,7 +11,6 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
@@ -31,55 +30,47 @@ public final class BucketCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand(
-                        "s3.bucket.list",
-                        "list buckets",
-                        "Lists all buckets with their size, quota and owner.",
-                        List.of(CommandRun.FORMAT),
-                        BucketCommands::list),
-                new SimpleCommand(
-                        "s3.bucket.create",
-                        "create a bucket",
-                        "Creates a bucket. -withLock enables Object Lock and versioning.\nExample:"
-                                + " s3.bucket.create -name=pictures -owner=anna",
-                        List.of(
+                ShellCommand.named("s3.bucket.list", "list buckets")
+                        .description("Lists all buckets with their size, quota and owner.")
+                        .flags(CommandRun.FORMAT)
+                        .runs(BucketCommands::list),
+                ShellCommand.named("s3.bucket.create", "create a bucket")
+                        .description("Creates a bucket. -withLock enables Object Lock and versioning.\nExample:"
+                                + " s3.bucket.create -name=pictures -owner=anna")
+                        .flags(
                                 NAME,
                                 Flag.text("owner", "", "user that owns the bucket"),
-                                Flag.toggle("withLock", false, "enable Object Lock; cannot be disabled later")),
-                        BucketCommands::create),
-                new SimpleCommand(
-                        "s3.bucket.delete",
-                        "delete a bucket and all its objects",
-                        "Deletes a bucket and all its contents. Fails if any object is protected by Object Lock.",
-                        List.of(NAME),
-                        BucketCommands::delete),
-                new SimpleCommand(
-                        "s3.bucket.owner",
-                        "show or set a bucket's owner",
-                        "Shows the bucket owner. Use -owner to set it, or -delete to remove it.\nExample:"
-                                + " s3.bucket.owner -name=pictures -owner=anna",
-                        List.of(
+                                Flag.toggle("withLock", false, "enable Object Lock; cannot be disabled later"))
+                        .runs(BucketCommands::create),
+                ShellCommand.named("s3.bucket.delete", "delete a bucket and all its objects")
+                        .description(
+                                "Deletes a bucket and all its contents. Fails if any object is protected by Object Lock.")
+                        .flags(NAME)
+                        .runs(BucketCommands::delete),
+                ShellCommand.named("s3.bucket.owner", "show or set a bucket's owner")
+                        .description("Shows the bucket owner. Use -owner to set it, or -delete to remove it.\nExample:"
+                                + " s3.bucket.owner -name=pictures -owner=anna")
+                        .flags(
                                 NAME,
                                 Flag.text("owner", "", "new owner"),
-                                Flag.toggle("delete", false, "remove the owner")),
-                        BucketCommands::owner),
-                new SimpleCommand(
-                        "s3.bucket.versioning",
-                        "show or set bucket versioning",
-                        "Shows the versioning status. Use -enable or -suspend to change it.",
-                        List.of(
+                                Flag.toggle("delete", false, "remove the owner"))
+                        .mutatesOnlyWith("owner", "delete")
+                        .runs(BucketCommands::owner),
+                ShellCommand.named("s3.bucket.versioning", "show or set bucket versioning")
+                        .description("Shows the versioning status. Use -enable or -suspend to change it.")
+                        .flags(
                                 NAME,
                                 Flag.toggle("enable", false, "enable versioning"),
                                 Flag.toggle("suspend", false, "suspend versioning"),
-                                Flag.toggle("status", false, "only show the current status")),
-                        BucketCommands::versioning),
-                new SimpleCommand(
-                        "s3.bucket.lock",
-                        "show or enable Object Lock",
-                        "Shows whether Object Lock is enabled on a bucket. -enable turns it on"
-                                + " permanently, and also enables versioning.",
-                        List.of(NAME, Flag.toggle("enable", false, "enable Object Lock")),
-                        BucketCommands::lock),
+                                Flag.toggle("status", false, "only show the current status"))
+                        .mutatesOnlyWith("enable", "suspend")
+                        .runs(BucketCommands::versioning),
+                ShellCommand.named("s3.bucket.lock", "show or enable Object Lock")
+                        .description("Shows whether Object Lock is enabled on a bucket. -enable turns it on"
+                                + " permanently, and also enables versioning.")
+                        .flags(NAME, Flag.toggle("enable", false, "enable Object Lock"))
+                        .mutatesOnlyWith("enable")
+                        .runs(BucketCommands::lock),
                 VersionsAudit.command());
     }
 

@@ -8,7 +8,6 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
@@ -20,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -118,16 +116,16 @@ public final class EventCommands {
                                 + " amqps://user:password@host/virtual-host"),
                 Flag.toggle("delete", false, "delete the target"),
                 CommandRun.FORMAT);
-        return List.of(new SimpleCommand(
-                "s3.events",
-                "configure or list bucket event notification targets",
-                """
+        return List.of(ShellCommand.named("s3.events", "configure or list bucket event notification targets")
+                .description("""
                 Creates or replaces a target (a webhook or message broker) for bucket event notifications. Without -name,
                 lists all targets and their delivery lag. Use the printed ARN in bucket notification configurations.
 
-                    s3.events -name=hook -endpoint=https://example.com/hook""",
-                Stream.concat(commonFlags.stream(), FLAGS.stream()).toList(),
-                EventCommands::run));
+                    s3.events -name=hook -endpoint=https://example.com/hook""")
+                .flags(commonFlags)
+                .flags(FLAGS)
+                .mutatesOnlyWith("name")
+                .runs(EventCommands::run));
     }
 
     private static void run(CommandRun run) throws CommandException, IOException {

@@ -10,7 +10,6 @@ import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FilerConf;
@@ -37,36 +36,30 @@ public final class LimitCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand(
-                        "s3.bucket.quota",
-                        "show or set a bucket's quota",
-                        "Sets the maximum size of a bucket. Kelp gateways reject writes that would exceed"
-                                + " it.\nExample: s3.bucket.quota -name=pictures -op=set -sizeMB=1024",
-                        List.of(
+                ShellCommand.named("s3.bucket.quota", "show or set a bucket's quota")
+                        .description("Sets the maximum size of a bucket. Kelp gateways reject writes that would exceed"
+                                + " it.\nExample: s3.bucket.quota -name=pictures -op=set -sizeMB=1024")
+                        .flags(
                                 NAME,
                                 Flag.text("op", "get", "get, set, remove, enable or disable"),
-                                Flag.integer("sizeMB", 0, "quota in MiB")),
-                        LimitCommands::quota),
-                new SimpleCommand(
-                        "s3.bucket.quota.enforce",
-                        "enforce bucket quotas for SeaweedFS gateways",
-                        "SeaweedFS gateways do not check quotas themselves. This command marks buckets"
-                                + " that are over quota as\nread-only, and makes the others writable again.",
-                        List.of(Flag.toggle("apply", false, "save the changes")),
-                        LimitCommands::enforce),
-                new SimpleCommand(
-                        "s3.clean.uploads",
-                        "delete incomplete multipart uploads",
-                        "Deletes multipart uploads that were started more than -timeAgo ago and never completed.",
-                        List.of(Flag.duration("timeAgo", "24h", "minimum age of the uploads to delete")),
-                        LimitCommands::cleanUploads),
-                new SimpleCommand(
-                        "s3.circuitBreaker",
-                        "limit concurrent requests",
-                        "Limits the number of concurrent requests, or their total body size, on the"
+                                Flag.integer("sizeMB", 0, "quota in MiB"))
+                        .mutatesOnlyWith("op")
+                        .runs(LimitCommands::quota),
+                ShellCommand.named("s3.bucket.quota.enforce", "enforce bucket quotas for SeaweedFS gateways")
+                        .description("SeaweedFS gateways do not check quotas themselves. This command marks buckets"
+                                + " that are over quota as\nread-only, and makes the others writable again.")
+                        .flags(Flag.toggle("apply", false, "save the changes"))
+                        .runs(LimitCommands::enforce),
+                ShellCommand.named("s3.clean.uploads", "delete incomplete multipart uploads")
+                        .description(
+                                "Deletes multipart uploads that were started more than -timeAgo ago and never completed.")
+                        .flags(Flag.duration("timeAgo", "24h", "minimum age of the uploads to delete"))
+                        .runs(LimitCommands::cleanUploads),
+                ShellCommand.named("s3.circuitBreaker", "limit concurrent requests")
+                        .description("Limits the number of concurrent requests, or their total body size, on the"
                                 + " gateways. Excess requests get 503 SlowDown.\nExample: s3.circuitBreaker -global"
-                                + " -type=Count -actions=Read,Write -values=500,200 -apply",
-                        List.of(
+                                + " -type=Count -actions=Read,Write -values=500,200 -apply")
+                        .flags(
                                 Flag.toggle("global", false, "apply the limits across all buckets combined"),
                                 Flag.text("buckets", "", "apply the limits to each of these comma-separated buckets"),
                                 Flag.text(
@@ -78,8 +71,8 @@ public final class LimitCommands {
                                 Flag.toggle("disable", false, "disable the limits"),
                                 Flag.toggle(
                                         "delete", false, "delete the limits; without other flags, delete all of them"),
-                                Flag.toggle("apply", false, "save the changes")),
-                        LimitCommands::circuitBreaker));
+                                Flag.toggle("apply", false, "save the changes"))
+                        .runs(LimitCommands::circuitBreaker));
     }
 
     private static void quota(CommandRun run) throws CommandException, IOException {

@@ -9,7 +9,6 @@ import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
@@ -60,20 +59,19 @@ final class VersionsAudit {
     }
 
     static ShellCommand command() {
-        return new SimpleCommand(
-                "s3.versions.audit",
-                "find objects with an invalid latest-version pointer",
-                """
+        return ShellCommand.named("s3.versions.audit", "find objects with an invalid latest-version pointer")
+                .description("""
                 Checks the latest-version pointer of each versioned object. A crashed SeaweedFS gateway can leave it invalid;
                 the newest version is then used, and listings are slower. -heal clears dangling pointers (stranded) and deletes
                 directories with no versions (empty). A missing pointer (unnamed) is set by the next write.
-                Example: s3.versions.audit -prefix=pictures/2026 -heal""",
-                List.of(
+                Example: s3.versions.audit -prefix=pictures/2026 -heal""")
+                .flags(
                         Flag.text("prefix", "", "bucket, or a directory within it; defaults to all buckets"),
                         Flag.toggle("v", false, "also list clean objects"),
                         Flag.toggle("heal", false, "repair the problems found"),
-                        CommandRun.FORMAT),
-                VersionsAudit::run);
+                        CommandRun.FORMAT)
+                .mutatesOnlyWith("heal")
+                .runs(VersionsAudit::run);
     }
 
     private static void run(CommandRun run) throws CommandException, IOException {

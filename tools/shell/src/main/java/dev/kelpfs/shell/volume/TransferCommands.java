@@ -8,7 +8,6 @@ import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.SimpleCommand;
 import java.util.List;
 
 /** The commands that transfer a volume between servers: {@code volume.copy} and {@code volume.move}. */
@@ -25,16 +24,20 @@ public final class TransferCommands {
 
     public static List<ShellCommand> all() {
         return List.of(
-                new SimpleCommand(
-                        "volume.copy", "copy a volume from one server to another", """
+                ShellCommand.named("volume.copy", "copy a volume from one server to another")
+                        .description("""
                         Creates an additional replica and verifies that it matches. If this leaves the volume over-replicated, the
                         leader eventually removes one replica.
-                        Example: volume.copy -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""", FLAGS, run -> run(run, false)),
-                new SimpleCommand(
-                        "volume.move", "move a volume from one server to another", """
+                        Example: volume.copy -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""")
+                        .flags(FLAGS)
+                        .runs(run -> run(run, false)),
+                ShellCommand.named("volume.move", "move a volume from one server to another")
+                        .description("""
                         Copies the volume, verifies the copy, and deletes the source. The volume is read-only during the move.
                         If the move fails, the volume is left unchanged.
-                        Example: volume.move -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""", FLAGS, run -> run(run, true)));
+                        Example: volume.move -source=10.0.0.7:8080 -target=10.0.0.8:8080 -volumeId=3""")
+                        .flags(FLAGS)
+                        .runs(run -> run(run, true)));
     }
 
     private static void run(CommandRun run, boolean isMove)

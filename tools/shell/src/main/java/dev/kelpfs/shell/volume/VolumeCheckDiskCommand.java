@@ -4,7 +4,6 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
@@ -18,43 +17,27 @@ import java.util.List;
 import java.util.Optional;
 
 /** The {@code volume.check.disk} command. */
-public final class VolumeCheckDiskCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "check only this volume"),
-            Flag.toggle("apply", false, "repair the differences"),
-            Flag.toggle("force", false, "legacy alias for -apply"),
-            CommandRun.FORMAT));
-
-    @Override
-    public String name() {
-        return "volume.check.disk";
-    }
-
-    @Override
-    public String summary() {
-        return "compare volume replicas and repair differences";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class VolumeCheckDiskCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "volume.check.disk", "compare volume replicas and repair differences")
+            .description("""
                 Compares the replicas of each volume by digest, then file by file if they differ. With -apply, copies missed
                 writes and deletions to each replica; if a file differs, the latest version wins. A file that a replica may
                 have deleted before its last vacuum is left in place and counted. Fails if replicas still differ.
-                Examples: volume.check.disk; volume.check.disk -volumeId=3 -apply""";
-    }
+                Examples: volume.check.disk; volume.check.disk -volumeId=3 -apply""")
+            .flags(
+                    Flag.text("volumeId", "", "check only this volume"),
+                    Flag.toggle("apply", false, "repair the differences"),
+                    Flag.toggle("force", false, "legacy alias for -apply"),
+                    CommandRun.FORMAT)
+            .runs(VolumeCheckDiskCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private VolumeCheckDiskCommand() {}
 
     /** An output row with the comparison result for one volume. */
     private record Row(long volume, boolean equal, String text) {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         boolean json = run.wantsJson();
         boolean apply = run.flags().isOn("apply") || run.flags().isOn("force");
         if (apply) run.requireLock();

@@ -6,7 +6,6 @@ import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
@@ -18,47 +17,27 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code volume.configure.replication} command. */
-public final class VolumeConfigureReplicationCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "volume id; alternative to -collectionPattern"),
-            Flag.text(
-                    "collectionPattern",
-                    "",
-                    "select volumes by collection pattern; supports * and ?;"
-                            + " use _default for the unnamed collection"),
-            Flag.text("replication", "", "new replication, e.g. 001")));
-
-    @Override
-    public String name() {
-        return "volume.configure.replication";
-    }
-
-    @Override
-    public String summary() {
-        return "change the replication setting of volumes";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class VolumeConfigureReplicationCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "volume.configure.replication", "change the replication setting of volumes")
+            .description("""
                 Changes the replication setting on all replicas of a volume or collection. Does not create replicas:
                 run volume.fix.replication to do that now, or wait for the leader to do it automatically.
-                Example: volume.configure.replication -volumeId=3 -replication=010""";
-    }
+                Example: volume.configure.replication -volumeId=3 -replication=010""")
+            .flags(
+                    Flag.text("volumeId", "", "volume id; alternative to -collectionPattern"),
+                    Flag.text(
+                            "collectionPattern",
+                            "",
+                            "select volumes by collection pattern; supports * and ?;"
+                                    + " use _default for the unnamed collection"),
+                    Flag.text("replication", "", "new replication, e.g. 001"))
+            .needsLock()
+            .runs(VolumeConfigureReplicationCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private VolumeConfigureReplicationCommand() {}
 
-    @Override
-    public boolean needsLock() {
-        return true;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         String changed = replication(run);
         String id = run.flags().text("volumeId");
         String pattern = run.flags().text("collectionPattern");

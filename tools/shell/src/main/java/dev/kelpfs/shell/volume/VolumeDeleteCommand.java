@@ -6,7 +6,6 @@ import dev.kelpfs.admin.client.ServerRpc;
 import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.admin.volume.PlannedSteps;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.VolumeReplica;
@@ -21,46 +20,29 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** The {@code volume.delete} command. */
-public final class VolumeDeleteCommand implements ShellCommand {
+final class VolumeDeleteCommand {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofHours(1);
 
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "volume server, host:port"),
-            Flag.text("volumeId", "", "volume id"),
-            Flag.duration("timeout", "0s", "request timeout; 0 uses the default of one hour"),
-            Flag.toggle(
-                    "keepFiles",
-                    true,
-                    "first copy any files that only this replica has to the other replicas;"
-                            + " set to false for a bad replica"),
-            Plans.APPLY));
-
-    @Override
-    public String name() {
-        return "volume.delete";
-    }
-
-    @Override
-    public String summary() {
-        return "delete one replica of a volume";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named("volume.delete", "delete one replica of a volume")
+            .description("""
                 Deletes a volume from one server. Other replicas are kept, and first receive any files they are missing.
                 If this is the only replica, all its files are lost.
-                Example: volume.delete -node=10.0.0.7:8080 -volumeId=3""";
-    }
+                Example: volume.delete -node=10.0.0.7:8080 -volumeId=3""")
+            .flags(
+                    Flag.text("node", "", "volume server, host:port"),
+                    Flag.text("volumeId", "", "volume id"),
+                    Flag.duration("timeout", "0s", "request timeout; 0 uses the default of one hour"),
+                    Flag.toggle(
+                            "keepFiles",
+                            true,
+                            "first copy any files that only this replica has to the other replicas;"
+                                    + " set to false for a bad replica"),
+                    Plans.APPLY)
+            .runs(VolumeDeleteCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private VolumeDeleteCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         boolean apply = run.flags().isOn(Plans.APPLY.name());
         if (apply) run.requireLock();
         String node = run.required("node");

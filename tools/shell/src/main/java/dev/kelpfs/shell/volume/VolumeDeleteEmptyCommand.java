@@ -4,7 +4,6 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.shell.collection.KnownCollections;
@@ -16,45 +15,28 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code volume.deleteEmpty} command. */
-public final class VolumeDeleteEmptyCommand implements ShellCommand {
+final class VolumeDeleteEmptyCommand {
     /** Size of a volume that has never held data, which consists of only its superblock. */
     private static final long SUPERBLOCK_BYTES = 8;
 
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text(
-                    "collectionPattern",
-                    "",
-                    "collection name pattern; supports * and ?; use _default for the unnamed collection"),
-            Flag.duration("quietFor", "24h", "select only volumes with no writes for this long"),
-            Flag.toggle("apply", false, "delete the volumes; without this flag, do a dry run"),
-            Flag.toggle("force", false, "legacy alias for -apply")));
-
-    @Override
-    public String name() {
-        return "volume.deleteEmpty";
-    }
-
-    @Override
-    public String summary() {
-        return "delete empty volumes";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named("volume.deleteEmpty", "delete empty volumes")
+            .description("""
                 Lists the volumes whose replicas are all empty; with -apply, deletes them. Each server verifies again
                 that its replica is empty before deleting it.
-                Example: volume.deleteEmpty -quietFor=1h -apply""";
-    }
+                Example: volume.deleteEmpty -quietFor=1h -apply""")
+            .flags(
+                    Flag.text(
+                            "collectionPattern",
+                            "",
+                            "collection name pattern; supports * and ?; use _default for the unnamed collection"),
+                    Flag.duration("quietFor", "24h", "select only volumes with no writes for this long"),
+                    Flag.toggle("apply", false, "delete the volumes; without this flag, do a dry run"),
+                    Flag.toggle("force", false, "legacy alias for -apply"))
+            .runs(VolumeDeleteEmptyCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private VolumeDeleteEmptyCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         boolean apply = run.flags().isOn("apply") || run.flags().isOn("force");
         if (apply) run.requireLock();
         Duration quiet = run.flags().duration("quietFor");

@@ -8,7 +8,6 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.orphan.OrphanSearch;
 import dev.kelpfs.repair.orphan.OrphanSearch.Found;
@@ -29,60 +28,47 @@ import java.util.List;
 import java.util.Locale;
 
 /** The {@code volume.fsck} command. */
-public final class VolumeFsckCommand implements ShellCommand {
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("volumeId", "", "comma-separated ids of the volumes to check"),
-            Flag.text("collection", "", "check only this collection; use _default for the unnamed collection"),
-            Flag.toggle("findMissingChunksInFiler", false, "find files with missing data instead of orphans"),
-            Flag.toggle("reallyDeleteFromVolume", false, "delete orphaned data"),
-            Flag.toggle("forcePurging", false, "also delete orphans that exist on only some replicas"),
-            Flag.duration(
-                    "cutoffTimeAgo", "5h", "ignore data newer than this, since its upload may still be in progress"),
-            Flag.toggle(
-                    "reallyDeleteFilerEntries",
-                    false,
-                    "with -findMissingChunksInFiler: delete files whose data is permanently lost"),
-            Flag.toggle(
-                    "skipEcVolumes",
-                    false,
-                    "accepted for compatibility; erasure-coded volumes are never scanned for orphans"),
-            Flag.text("tempPath", "", "accepted for compatibility; no temporary files are written"),
-            Flag.duration("modifyTimeAgo", "0", "check only data modified within this duration")
-                    .rejected("age filter for orphans"),
-            Flag.toggle("verifyNeedles", false, "also read file data")
-                    .rejected("content verification in this command (use volume.scrub)"),
-            Flag.toggle("v", false, "list each orphan"),
-            CommandRun.FORMAT));
-
-    @Override
-    public String name() {
-        return "volume.fsck";
-    }
-
-    @Override
-    public String summary() {
-        return "find orphaned data and files with missing data";
-    }
-
-    @Override
-    public String description() {
-        return """
+final class VolumeFsckCommand {
+    static final ShellCommand COMMAND = ShellCommand.named(
+                    "volume.fsck", "find orphaned data and files with missing data")
+            .description("""
                 Compares the metadata of all filers, which must be running, with the contents of the volumes. Data uploaded
                 directly by file id has no filer entry and counts as orphaned. Uses about 19 bytes of memory per
                 chunk in the checked volumes.
                 A file is considered lost if part of its data exists on no server. If a server that should hold it is
                 unreachable, the file is kept.
-                Examples: volume.fsck; volume.fsck -findMissingChunksInFiler; lock; volume.fsck -volumeId=3 -reallyDeleteFromVolume""";
-    }
+                Examples: volume.fsck; volume.fsck -findMissingChunksInFiler; lock; volume.fsck -volumeId=3 -reallyDeleteFromVolume""")
+            .flags(
+                    Flag.text("volumeId", "", "comma-separated ids of the volumes to check"),
+                    Flag.text("collection", "", "check only this collection; use _default for the unnamed collection"),
+                    Flag.toggle("findMissingChunksInFiler", false, "find files with missing data instead of orphans"),
+                    Flag.toggle("reallyDeleteFromVolume", false, "delete orphaned data"),
+                    Flag.toggle("forcePurging", false, "also delete orphans that exist on only some replicas"),
+                    Flag.duration(
+                            "cutoffTimeAgo",
+                            "5h",
+                            "ignore data newer than this, since its upload may still be in progress"),
+                    Flag.toggle(
+                            "reallyDeleteFilerEntries",
+                            false,
+                            "with -findMissingChunksInFiler: delete files whose data is permanently lost"),
+                    Flag.toggle(
+                            "skipEcVolumes",
+                            false,
+                            "accepted for compatibility; erasure-coded volumes are never scanned for orphans"),
+                    Flag.text("tempPath", "", "accepted for compatibility; no temporary files are written"),
+                    Flag.duration("modifyTimeAgo", "0", "check only data modified within this duration")
+                            .rejected("age filter for orphans"),
+                    Flag.toggle("verifyNeedles", false, "also read file data")
+                            .rejected("content verification in this command (use volume.scrub)"),
+                    Flag.toggle("v", false, "list each orphan"),
+                    CommandRun.FORMAT)
+            .mutatesOnlyWith("reallyDeleteFromVolume", "reallyDeleteFilerEntries")
+            .runs(VolumeFsckCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private VolumeFsckCommand() {}
 
-    @Override
-    public void run(CommandRun run) throws CommandException, IOException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, IOException, InterruptedException {
         if (run.flags().isOn("findMissingChunksInFiler")) {
             findMissing(run);
             return;

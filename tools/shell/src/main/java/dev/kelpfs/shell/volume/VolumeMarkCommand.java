@@ -6,7 +6,6 @@ import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.admin.volume.Volumes;
 import dev.kelpfs.admin.volume.Volumes.Mark;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.shell.command.CommandRun;
@@ -15,52 +14,31 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The {@code volume.mark} command. */
-public final class VolumeMarkCommand implements ShellCommand {
+final class VolumeMarkCommand {
     private static final String UNNAMED = "_default";
 
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "volume server, host:port"),
-            Flag.text("volumeId", "", "volume id"),
-            Flag.text(
-                    "collection",
-                    "",
-                    "mark all replicas in this collection, instead of -node and -volumeId;"
-                            + " use _default for the unnamed collection"),
-            Flag.toggle("writable", false, "mark as writable"),
-            Flag.toggle("readonly", false, "mark as read-only, rejecting deletions too"),
-            Flag.toggle("readonlyCanDelete", false, "mark as read-only, but allow deletions")));
-
-    @Override
-    public String name() {
-        return "volume.mark";
-    }
-
-    @Override
-    public String summary() {
-        return "mark volumes as read-only or writable";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named("volume.mark", "mark volumes as read-only or writable")
+            .description("""
                 Marks one replica of a volume, or all replicas in a collection. The setting persists across server
                 restarts. Replicas that cannot be marked are reported at the end and do not stop the others.
-                Examples: volume.mark -node=10.0.0.7:8080 -volumeId=3 -readonly; volume.mark -collection=pics -writable""";
-    }
+                Examples: volume.mark -node=10.0.0.7:8080 -volumeId=3 -readonly; volume.mark -collection=pics -writable""")
+            .flags(
+                    Flag.text("node", "", "volume server, host:port"),
+                    Flag.text("volumeId", "", "volume id"),
+                    Flag.text(
+                            "collection",
+                            "",
+                            "mark all replicas in this collection, instead of -node and -volumeId;"
+                                    + " use _default for the unnamed collection"),
+                    Flag.toggle("writable", false, "mark as writable"),
+                    Flag.toggle("readonly", false, "mark as read-only, rejecting deletions too"),
+                    Flag.toggle("readonlyCanDelete", false, "mark as read-only, but allow deletions"))
+            .needsLock()
+            .runs(VolumeMarkCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private VolumeMarkCommand() {}
 
-    @Override
-    public boolean needsLock() {
-        return true;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException {
         Mark mark = mark(run);
         new Volumes(run.admin(), run).mark(replicas(run, run.admin().masters().cluster()), mark);
     }

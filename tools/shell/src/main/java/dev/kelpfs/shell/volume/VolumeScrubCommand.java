@@ -5,7 +5,6 @@ import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.admin.volume.ServerScrub;
 import dev.kelpfs.admin.volume.Volumes;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.volume.ScrubVolumeRequest;
@@ -13,52 +12,34 @@ import dev.kelpfs.wire.volume.VolumeScrubMode;
 import java.util.List;
 
 /** The {@code volume.scrub} command. */
-public final class VolumeScrubCommand implements ShellCommand {
+final class VolumeScrubCommand {
 
     private static final int MAX_CONCURRENT = 1_000;
 
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("node", "", "scrub only these volume servers (comma-separated host:port)"),
-            Flag.text("volumeId", "", "comma-separated ids of the volumes to scrub"),
-            Flag.text("mode", "full", "index reads only the index files; local and full read every record"),
-            Flag.toggle(
-                    "markBrokenReadonly", false, "mark corrupt volumes as read-only; persists across server restarts"),
-            Flag.integer("maxParallelization", 10, "number of servers to scrub in parallel"),
-            Flag.toggle("details", false, "print details of each corruption found"),
-            CommandRun.FORMAT));
-
-    @Override
-    public String name() {
-        return "volume.scrub";
-    }
-
-    @Override
-    public String summary() {
-        return "check volumes for corruption";
-    }
-
-    @Override
-    public String description() {
-        return """
+    static final ShellCommand COMMAND = ShellCommand.named("volume.scrub", "check volumes for corruption")
+            .description("""
                 Verifies volumes against their checksums and indexes while they stay online. Fails if a volume is corrupt
                 or a server does not finish. The read rate is limited by each server's
                 -maintenanceMBps.
-                Examples: volume.scrub -details; volume.scrub -node=10.0.0.7:8080 -volumeId=3,7 -markBrokenReadonly""";
-    }
+                Examples: volume.scrub -details; volume.scrub -node=10.0.0.7:8080 -volumeId=3,7 -markBrokenReadonly""")
+            .flags(
+                    Flag.text("node", "", "scrub only these volume servers (comma-separated host:port)"),
+                    Flag.text("volumeId", "", "comma-separated ids of the volumes to scrub"),
+                    Flag.text("mode", "full", "index reads only the index files; local and full read every record"),
+                    Flag.toggle(
+                            "markBrokenReadonly",
+                            false,
+                            "mark corrupt volumes as read-only; persists across server restarts"),
+                    Flag.integer("maxParallelization", 10, "number of servers to scrub in parallel"),
+                    Flag.toggle("details", false, "print details of each corruption found"),
+                    CommandRun.FORMAT)
+            .needsLock()
+            .mutatesOnlyWith("markBrokenReadonly")
+            .runs(VolumeScrubCommand::run);
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
-    }
+    private VolumeScrubCommand() {}
 
-    @Override
-    public boolean needsLock() {
-        return true;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         boolean json = run.wantsJson();
         long parallelServers = run.flags().integer("maxParallelization");
         if (parallelServers < 1 || parallelServers > MAX_CONCURRENT) {

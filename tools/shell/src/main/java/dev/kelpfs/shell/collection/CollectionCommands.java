@@ -4,11 +4,11 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.CurrentFiler;
 import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.flags.FlagTable;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -17,10 +17,12 @@ import dev.kelpfs.wire.master.CollectionDeleteRequest;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** The {@code collection.delete} command. */
-public final class CollectionDeleteCommand implements ShellCommand {
+/** Commands that list and delete collections. */
+public final class CollectionCommands {
     /** Attribute that marks a bucket with Object Lock enabled. Source: docs/protocol/s3.md, Object Lock. */
     private static final String OBJECT_LOCK_ATTRIBUTE = "Seaweed-X-Amz-Object-Lock-Enabled";
 
@@ -29,46 +31,52 @@ public final class CollectionDeleteCommand implements ShellCommand {
     /** Maximum number of polls for the deletion to be confirmed; long enough for two heartbeats from every server. */
     private static final int MAX_POLLS = 25;
 
-    private static final FlagTable FLAGS = FlagTable.bare(List.of(
-            Flag.text("collection", "", "collection name; use _default_ for the unnamed collection"),
-            Flag.toggle("apply", false, "delete the collection; without this flag, do a dry run"),
-            Flag.toggle(
-                    "withBucket",
-                    false,
-                    "delete even if it holds a bucket's data; the objects stay listed but become unreadable"),
-            Flag.toggle("force", false, "legacy alias for -apply")));
+    private CollectionCommands() {}
 
-    @Override
-    public String name() {
-        return "collection.delete";
-    }
-
-    @Override
-    public String summary() {
-        return "delete a collection and all its volumes";
-    }
-
-    @Override
-    public String description() {
-        return """
+    public static List<ShellCommand> all() {
+        return List.of(
+                ShellCommand.named("collection.list", "list all collections")
+                        .description(
+                                "Lists the collections and their usage. Each volume is counted once, regardless of its number of"
+                                        + " replicas.")
+                        .flags(CommandRun.FORMAT)
+                        .runs(CollectionCommands::list),
+                ShellCommand.named("collection.delete", "delete a collection and all its volumes")
+                        .description("""
                 Deletes all volumes of a collection, and all files in them, from every server. Without -apply, does a dry run.
                 Rejected if the collection holds a bucket's data (s3.bucket.delete removes both data and metadata), or
-                while an offline filer may have files in it. Example: collection.delete -collection=pics -apply""";
+                while an offline filer may have files in it. Example: collection.delete -collection=pics -apply""")
+                        .flags(
+                                Flag.text(
+                                        "collection", "", "collection name; use _default_ for the unnamed collection"),
+                                Flag.toggle("apply", false, "delete the collection; without this flag, do a dry run"),
+                                Flag.toggle(
+                                        "withBucket",
+                                        false,
+                                        "delete even if it holds a bucket's data; the objects stay listed but become unreadable"),
+                                Flag.toggle("force", false, "legacy alias for -apply"))
+                        .needsLock()
+                        .runs(CollectionCommands::delete));
     }
 
-    @Override
-    public FlagTable flags() {
-        return FLAGS;
+    private static void list(CommandRun run) throws CommandException, ServerCallException {
+        boolean json = run.wantsJson();
+        MasterRpc masters = run.admin().masters();
+        Map<String, CollectionTotals> byName = CollectionTotals.byName(masters.cluster());
+        List<CollectionTotals> totals = Stream.concat(masters.collections().stream(), byName.keySet().stream())
+                .distinct()
+                .sorted()
+                .map(name -> CollectionTotals.of(byName, name))
+                .toList();
+        if (json) {
+            run.json(totals);
+            return;
+        }
+        totals.forEach(total -> run.out().println(total));
+        run.out().println("Total " + totals.size() + " collections.");
     }
 
-    @Override
-    public boolean needsLock() {
-        return true;
-    }
-
-    @Override
-    public void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        run.rejectArguments();
+    private static void delete(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         String name = run.required("collection");
         String collection = name.equals(UNNAMED) ? "" : name;
         MasterRpc masters = run.admin().masters();
