@@ -146,7 +146,7 @@ public final class FilerServer {
                 .withSingleAttempt()
                 .withTls(server.clientTls())));
         Optional<FilerGroup> group = opened instanceof RocksDbStore replicable
-                ? Optional.of(server.addComponent(openGroup(config, server, replicable, log, members)))
+                ? Optional.of(server.addComponent(openGroup(config, server, replicable, store, log, members)))
                 : Optional.empty();
         FileIdLeases leases =
                 server.addComponent(new FileIdLeases(client, log, environment.ticker(), environment.random()));
@@ -215,7 +215,7 @@ public final class FilerServer {
                 new UnresponsiveServers(environment.ticker())));
         ClusterReadiness cluster = new ClusterReadiness(members, server.channels(), environment.ticker());
         Supplier<Optional<String>> readiness = () ->
-                store.problem().or(() -> group.flatMap(FilerGroup::diskProblem)).or(cluster);
+                group.map(FilerGroup::diskProblem).orElseGet(store::problem).or(cluster);
         FilerRoutes.Parts parts = new FilerRoutes.Parts(
                 server.readiness(readiness),
                 namespace,
@@ -309,7 +309,12 @@ public final class FilerServer {
     }
 
     private static FilerGroup openGroup(
-            FilerConfig config, ServerBuilder server, RocksDbStore store, ChangeLog log, KelpClient masters)
+            FilerConfig config,
+            ServerBuilder server,
+            RocksDbStore store,
+            SyncingStore syncing,
+            ChangeLog log,
+            KelpClient masters)
             throws IOException {
         ServerEnvironment environment = server.environment();
         ReplicatedLog.Environment raft = new ReplicatedLog.Environment(
@@ -322,6 +327,7 @@ public final class FilerServer {
                 new RaftLeaderService());
         FilerGroup group = FilerGroup.open(new FilerGroup.Parts(
                 store,
+                syncing::problem,
                 config.get(FilerConfig.STORE).orElseThrow(),
                 log,
                 masters,

@@ -42,6 +42,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -65,6 +66,7 @@ public final class FilerGroup implements AutoCloseable {
     /**
      * The dependencies of a filer's group membership.
      *
+     * @param syncProblem reports a failed sync that has made the store read-only
      * @param directory the store's directory
      * @param masters a client that fails fast
      * @param group the name of the filer group; may be empty
@@ -72,6 +74,7 @@ public final class FilerGroup implements AutoCloseable {
      */
     public record Parts(
             RocksDbStore store,
+            Supplier<Optional<String>> syncProblem,
             Path directory,
             ChangeLog log,
             KelpClient masters,
@@ -135,9 +138,9 @@ public final class FilerGroup implements AutoCloseable {
             Thread.ofVirtual().name("kelp-filer-handover").start(this::handOver);
     }
 
-    /** Returns the fault of the store's disk and its remedy, or empty if the disk is healthy. Never blocks. */
+    /** Returns the disk fault or failed sync that affects the store and its remedy, if there is one. Never blocks. */
     public Optional<String> diskProblem() {
-        return diskWatch.problem();
+        return diskWatch.problem().or(parts.syncProblem);
     }
 
     /**

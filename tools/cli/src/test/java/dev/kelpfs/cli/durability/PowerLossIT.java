@@ -194,7 +194,7 @@ class PowerLossIT {
         SplittableRandom random = Seed.announced("PowerLossIT failed sync").random();
         try (PowerLossRun run = new PowerLossRun(RUNTIME, Layout.ONE_PROCESS, Durability.RELAXED, Ticker.system())) {
             run.put(Protocol.FILER_WITH_FSYNC, "key", content(random));
-            run.failSyncs("/data0");
+            run.failDataSyncs();
             run.put(Protocol.S3, "key", content(random));
             run.stack().awaitDeletions();
             assertThat(Protocol.send(run.stack().filer(), "GET", "/readyz", Protocol.NO_BODY)

@@ -16,13 +16,11 @@ import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.exchanges.RawHttpClient.RawResponse;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -50,7 +48,7 @@ final class PowerLossRun implements AutoCloseable {
     /** The actions to run before each disk call. Guarded by the disk's lock. */
     private final Map<Integer, List<Runnable>> scheduled = new TreeMap<>();
 
-    private final Set<Path> failingSyncs = ConcurrentHashMap.newKeySet();
+    private volatile boolean failsDataSyncs;
     private final Map<String, History> histories = new ConcurrentHashMap<>();
     private final List<Crash> crashes = new CopyOnWriteArrayList<>();
     private final Stack stack;
@@ -69,14 +67,16 @@ final class PowerLossRun implements AutoCloseable {
     private Fault onCall(DiskCall call) {
         List<Runnable> actions = scheduled.remove(call.number());
         if (actions != null) actions.forEach(Runnable::run);
-        if (call.kind() == DiskCall.Kind.SYNC && failingSyncs.stream().anyMatch(call.path()::startsWith))
+        if (call.kind() == DiskCall.Kind.SYNC
+                && failsDataSyncs
+                && call.path().toString().endsWith(".dat"))
             return new Fault.Fail(new DeviceErrorException(call.path(), "sync"), 0);
         return Fault.NONE;
     }
 
-    /** Makes all later syncs of the files in a directory fail. */
-    void failSyncs(String directory) {
-        failingSyncs.add(Path.of(directory));
+    /** Makes all later syncs of volume data fail. */
+    void failDataSyncs() {
+        failsDataSyncs = true;
     }
 
     /** Runs an action just before the disk executes a later call. */
