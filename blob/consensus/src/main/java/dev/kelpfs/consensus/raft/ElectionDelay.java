@@ -11,6 +11,9 @@ import java.time.Duration;
  * <p>Without it, a large cluster can livelock: all servers connect to a new leader, which becomes too busy to send
  * heartbeats, so another leader is elected and all servers reconnect again.
  *
+ * <p>The delay also prolongs every outage of a silent leader, so it is weighed against the {@linkplain #electionCost
+ * cost of an election}.
+ *
  * @param addedNanos the delay as of {@code raisedNanos}
  * @param raisedNanos when the delay was last raised
  * @param changedNanos when the leader last changed
@@ -23,12 +26,25 @@ public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos
     static final Duration INITIAL = Duration.ofMillis(600);
 
     static final Duration HALF_LIFE = Duration.ofSeconds(30);
-    /** Leader changes that are closer together than this count as flapping. */
-    static final Duration FLAPPING_WINDOW = Duration.ofMinutes(1);
+    /** Leader changes that are closer together than this many times the cost of an election count as flapping. */
+    private static final int FLAPPING_FACTOR = 12;
+
+    private static final Duration BASE_COST = Duration.ofMillis(200);
+    private static final Duration COST_PER_SERVER = Duration.ofMillis(25);
     /** Pauses shorter than this are normal and do not raise the delay. */
     static final Duration MIN_PAUSE = Duration.ofMillis(150);
 
     private static final int MAX_HALVINGS = 62;
+
+    /**
+     * Estimates how long an election disrupts a group, up to {@link #MAX}.
+     *
+     * @param servers the number of volume servers that must reconnect to the new leader
+     */
+    public static Duration electionCost(int servers) {
+        Duration cost = BASE_COST.plus(COST_PER_SERVER.multipliedBy(servers));
+        return cost.compareTo(MAX) < 0 ? cost : MAX;
+    }
 
     /** Returns the delay at the given time. */
     public Duration at(long nowNanos) {
@@ -42,17 +58,16 @@ public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos
 
     /**
      * Returns the updated delay after a pause, during which either this master was stalled or a live leader sent
-     * nothing. The delay is raised to twice the length of the pause. A pause of more than half the maximum was an outage,
-     * such as a suspended process, and says nothing about the next one.
+     * nothing. The delay is raised to twice the length of the pause, but no higher than the cost of an election.
      */
-    public ElectionDelay afterPause(Duration pause, long nowNanos) {
-        if (pause.compareTo(MIN_PAUSE) < 0 || pause.multipliedBy(2).compareTo(MAX) > 0) return this;
-        return raisedTo(pause.toNanos() * 2, nowNanos);
+    public ElectionDelay afterPause(Duration pause, Duration electionCost, long nowNanos) {
+        if (pause.compareTo(MIN_PAUSE) < 0) return this;
+        return raisedTo(Math.min(pause.toNanos() * 2, electionCost.toNanos()), nowNanos);
     }
 
     /** Returns the delay after a leader change. */
-    public ElectionDelay afterChange(long nowNanos) {
-        boolean isFlapping = hasChanged && nowNanos - changedNanos < FLAPPING_WINDOW.toNanos();
+    public ElectionDelay afterChange(Duration electionCost, long nowNanos) {
+        boolean isFlapping = hasChanged && nowNanos - changedNanos < FLAPPING_FACTOR * electionCost.toNanos();
         ElectionDelay raised = isFlapping ? raisedTo(Math.max(INITIAL.toNanos(), nanos(nowNanos) * 2), nowNanos) : this;
         return new ElectionDelay(raised.addedNanos, raised.raisedNanos, nowNanos, true);
     }

@@ -60,6 +60,8 @@ final class MasterStateMachine extends BaseStateMachine {
      * The latest snapshot. Cached because the Raft library queries it for every message, and the library's storage
      * lists the directory on each query until a snapshot exists.
      */
+    private volatile int volumeServers;
+
     private volatile @Nullable SingleFileSnapshotInfo latestSnapshot;
     /**
      * Set when an entry cannot be applied, such as a command from a newer release. No later entry is applied, because
@@ -102,6 +104,11 @@ final class MasterStateMachine extends BaseStateMachine {
         throw new IllegalStateException("the log returned a reply that did not come from the state machine: " + reply);
     }
 
+    /** Returns the number of registered volume servers. Never blocks. */
+    int volumeServers() {
+        return volumeServers;
+    }
+
     @Override
     public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage raftStorage) throws IOException {
         getLifeCycle().transition(LifeCycle.State.STARTING);
@@ -135,6 +142,7 @@ final class MasterStateMachine extends BaseStateMachine {
         lock.lock();
         try {
             state = loaded;
+            volumeServers = state.registry().nodes().size();
         } finally {
             lock.unlock();
         }
@@ -157,6 +165,7 @@ final class MasterStateMachine extends BaseStateMachine {
             lock.lock();
             try {
                 applied = state.apply(state.appliedIndex() + 1, command);
+                volumeServers = state.registry().nodes().size();
             } finally {
                 lock.unlock();
             }

@@ -61,7 +61,8 @@ public final class RaftLog implements StateLog {
         RaftReplica.Kind<MasterStateMachine> kind = new RaftReplica.Kind<>(
                 RaftProperties.MASTERS,
                 (onLeaderChange, onFailure) -> new MasterStateMachine(disk, onLeaderChange, onFailure),
-                bytes(noOp()));
+                bytes(noOp()),
+                MasterStateMachine::volumeServers);
         RaftLog log = new RaftLog(
                 RaftReplica.open(settings, kind, disk, ticker, random, channels, transportService),
                 settings.routes(),

@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.apache.ratis.metrics.MetricRegistries;
@@ -124,8 +125,9 @@ final class RaftReplica<S extends StateMachine> {
      * What differs between the kinds of Raft groups.
      *
      * @param noOp a command that changes nothing
+     * @param dependents returns the number of servers that reconnect after an election, without blocking
      */
-    record Kind<S>(RaftProperties.Tuning tuning, StateFactory<S> state, ByteString noOp) {}
+    record Kind<S>(RaftProperties.Tuning tuning, StateFactory<S> state, ByteString noOp, ToIntFunction<S> dependents) {}
 
     private RaftReplica(
             RaftSettings settings,
@@ -142,7 +144,10 @@ final class RaftReplica<S extends StateMachine> {
         this.client = ClientId.valueOf(new UUID(random.nextLong(), random.nextLong()));
         this.state = kind.state.create(this::schedulePoll, this::fail);
         this.lease = new LeadershipLease<>(ticker, settings.election().min());
-        this.tolerance = new SilenceTolerance(ticker, settings.election().heartbeat());
+        this.tolerance = new SilenceTolerance(
+                ticker,
+                settings.election().heartbeat(),
+                () -> ElectionDelay.electionCost(kind.dependents.applyAsInt(state)));
         this.hints = new CommitHints();
         GrpcTransport.Wiring wiring = new GrpcTransport.Wiring(
                 channels,

@@ -111,7 +111,8 @@ public final class ReplicatedLog implements AutoCloseable {
                 TUNING,
                 (onLeaderChange, onFailure) ->
                         new CheckpointStateMachine(state, environment.disk, onLeaderChange, onFailure),
-                org.apache.ratis.thirdparty.com.google.protobuf.ByteString.EMPTY);
+                org.apache.ratis.thirdparty.com.google.protobuf.ByteString.EMPTY,
+                _ -> 0);
         ReplicatedLog log = new ReplicatedLog(
                 RaftReplica.open(
                         settings,

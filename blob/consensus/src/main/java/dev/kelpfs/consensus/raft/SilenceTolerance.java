@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -28,6 +29,7 @@ final class SilenceTolerance implements AutoCloseable {
 
     private final Ticker ticker;
     private final Duration heartbeat;
+    private final Supplier<Duration> electionCost;
     private final AtomicReference<ElectionDelay> delay = new AtomicReference<>(ElectionDelay.NONE);
     private final Map<RaftPeerId, FollowerState> followers = new ConcurrentHashMap<>();
     /** The timer thread. It is a platform thread, so that busy virtual threads cannot starve it. */
@@ -63,8 +65,10 @@ final class SilenceTolerance implements AutoCloseable {
      * Creates an instance with no initial delay.
      *
      * @param heartbeat the maximum interval between a leader's calls to a follower
+     * @param electionCost supplies the {@linkplain ElectionDelay#electionCost cost of an election} without blocking
      */
-    SilenceTolerance(Ticker ticker, Duration heartbeat) {
+    SilenceTolerance(Ticker ticker, Duration heartbeat, Supplier<Duration> electionCost) {
+        this.electionCost = electionCost;
         this.ticker = ticker;
         this.heartbeat = heartbeat;
     }
@@ -104,7 +108,7 @@ final class SilenceTolerance implements AutoCloseable {
 
     /** Records a leader change in which the previous leader's process may still be running. */
     void leaderChanged() {
-        change(before -> before.afterChange(ticker.nanos()));
+        change(before -> before.afterChange(electionCost.get(), ticker.nanos()));
     }
 
     /** Records that the leader's process has exited, so that the next election is not delayed. */
@@ -113,7 +117,8 @@ final class SilenceTolerance implements AutoCloseable {
     }
 
     private void paused(Duration pause) {
-        if (pause.compareTo(ElectionDelay.MIN_PAUSE) >= 0) change(before -> before.afterPause(pause, ticker.nanos()));
+        if (pause.compareTo(ElectionDelay.MIN_PAUSE) >= 0)
+            change(before -> before.afterPause(pause, electionCost.get(), ticker.nanos()));
     }
 
     private void change(UnaryOperator<ElectionDelay> next) {

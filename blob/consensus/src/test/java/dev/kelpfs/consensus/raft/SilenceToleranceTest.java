@@ -27,7 +27,7 @@ class SilenceToleranceTest {
 
     private final FakeTicker time = new FakeTicker();
     private final Follower follower = new Follower();
-    private final SilenceTolerance tolerance = new SilenceTolerance(time, HEARTBEAT);
+    private final SilenceTolerance tolerance = new SilenceTolerance(time, HEARTBEAT, () -> ElectionDelay.MAX);
     private final RaftServerProtocol watched = tolerance.watching(follower);
 
     /** A fake ticker that advances only on sleep. */

@@ -52,6 +52,9 @@ final class ConsensusNode {
     private Role role = Role.FOLLOWER;
     private @Nullable String leader;
     private long lastHeardNanos;
+    /** The longest, so that the simulation covers the whole range of delays. */
+    private static final Duration ELECTION_COST = ElectionDelay.electionCost(1_000);
+
     private ElectionDelay delay = ElectionDelay.NONE;
     private long leaderTerm;
     private int committed;
@@ -154,7 +157,7 @@ final class ConsensusNode {
 
     private void noteLeader(long term) {
         if (term == leaderTerm) return;
-        if (leaderTerm > 0) delay = delay.afterChange(process.nanos());
+        if (leaderTerm > 0) delay = delay.afterChange(ELECTION_COST, process.nanos());
         leaderTerm = term;
     }
 
@@ -303,7 +306,9 @@ final class ConsensusNode {
         if (role != Role.FOLLOWER || !from.equals(leader)) becomeFollower(append.term(), from);
         else
             delay = delay.afterPause(
-                    Duration.ofNanos(process.nanos() - lastHeardNanos).minus(HEARTBEAT_INTERVAL), process.nanos());
+                    Duration.ofNanos(process.nanos() - lastHeardNanos).minus(HEARTBEAT_INTERVAL),
+                    ELECTION_COST,
+                    process.nanos());
         lastHeardNanos = process.nanos();
         resetElectionTimer();
         boolean fits =
