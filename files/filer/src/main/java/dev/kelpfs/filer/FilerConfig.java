@@ -1,5 +1,6 @@
 package dev.kelpfs.filer;
 
+import dev.kelpfs.consensus.raft.RaftSettings.ElectionTimeout;
 import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.EntryPath;
@@ -50,6 +51,14 @@ public final class FilerConfig extends ServerConfig<FilerConfig> {
                     "",
                     "name of a separate namespace; filers with the same masters and group share their metadata"),
             SettingSource::text);
+
+    public static final Setting<ElectionTimeout> ELECTION = TABLE.flag(
+            Flag.duration(
+                    "electionTimeout",
+                    "300ms",
+                    "time without contact with the metadata leader before the filers elect another, randomized up to"
+                            + " twice this value"),
+            (source, flag) -> source.blaming(flag, () -> ElectionTimeout.from(source.duration(flag))));
 
     /** The directory that holds the buckets. */
     public static final Setting<EntryPath> BUCKETS = TABLE.of(

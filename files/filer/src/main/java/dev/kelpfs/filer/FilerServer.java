@@ -332,6 +332,7 @@ public final class FilerServer {
                 log,
                 masters,
                 config.get(FilerConfig.GROUP),
+                config.get(FilerConfig.ELECTION),
                 raft,
                 environment.fatal()));
         server.grpc(raft.transport());

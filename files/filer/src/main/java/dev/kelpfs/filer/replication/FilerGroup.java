@@ -79,6 +79,7 @@ public final class FilerGroup implements AutoCloseable {
             ChangeLog log,
             KelpClient masters,
             String group,
+            RaftSettings.ElectionTimeout election,
             ReplicatedLog.Environment raft,
             Consumer<String> fatal) {}
 
@@ -424,7 +425,7 @@ public final class FilerGroup implements AutoCloseable {
                 self,
                 UUID.fromString(membership.getRaftGroup()),
                 membership.getIsFounder() ? List.of(self) : List.of(),
-                RaftSettings.ElectionTimeout.DEFAULT,
+                parts.election,
                 membership.getIsFounder() && stored.isEmpty(),
                 routes);
         GroupMember opened = new GroupMember(

@@ -26,6 +26,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Enforces a filer's {@link Durability} on its store, through which every metadata change passes.
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * data that they replaced can then be deleted. Thread-safe. Source: docs/filer.md, Durability.
  */
 public final class SyncingStore implements EntryStore {
+    private static final Logger LOG = LoggerFactory.getLogger(SyncingStore.class);
     private static final Duration SYNC_INTERVAL = Duration.ofSeconds(1);
 
     private final EntryStore store;
@@ -109,6 +112,8 @@ public final class SyncingStore implements EntryStore {
 
     @Override
     public void becomeReplica() throws IOException {
+        if (durability == Durability.RELAXED)
+            LOG.warn("-durability=relaxed has no effect on replicated metadata: Raft needs a synced log to be safe");
         isReplica = true;
         syncAllData();
         store.sync();
