@@ -1,5 +1,6 @@
 package dev.kelpfs.filerclient;
 
+import dev.kelpfs.core.Backoff;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerclient.ChangeSessions.Session;
@@ -33,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * take effect. Thread-safe; all calls block.
  */
 final class FilerCalls implements AutoCloseable {
-    private static final long INITIAL_BACKOFF_MILLIS = 100;
-    private static final long MAX_BACKOFF_MILLIS = 3_000;
+    private static final Backoff BACKOFF = Backoff.doubling(Duration.ofMillis(100), Duration.ofSeconds(3));
 
     /** What to do after a lost response if the filer does not support change ids, like SeaweedFS. */
     enum WithoutIds {
@@ -222,7 +222,7 @@ final class FilerCalls implements AutoCloseable {
                         filers.size() == 1 ? filers.get(0) : filers,
                         Objects.requireNonNull(last),
                         attempts.isInDoubt);
-            pause(operation, Math.min(remainingMillis, backoffMillis(round)), attempts.isInDoubt);
+            pause(operation, Math.min(remainingMillis, BACKOFF.after(round + 1).toMillis()), attempts.isInDoubt);
         }
     }
 
@@ -254,10 +254,6 @@ final class FilerCalls implements AutoCloseable {
                         text + "; no response received, the request may have taken effect",
                         failed)
                 : new FilerException(Reason.UNREACHABLE, text, failed);
-    }
-
-    private static long backoffMillis(int round) {
-        return Math.min(MAX_BACKOFF_MILLIS, INITIAL_BACKOFF_MILLIS << Math.min(round, 5));
     }
 
     private void pause(String operation, long millis, boolean isInDoubt) throws FilerException {
