@@ -12,7 +12,6 @@ import dev.kelpfs.flags.ParseResult;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.ShellSession;
-import dev.kelpfs.shell.parser.ShellLine;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;

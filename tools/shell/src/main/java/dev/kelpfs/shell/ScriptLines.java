@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** Reads script lines from a pipe or a file. */
-final class ScriptLines implements LineSource {
+final class ScriptLines implements Shell.LineSource {
     private final BufferedReader reader;
 
     ScriptLines(InputStream in) {

@@ -6,7 +6,7 @@ import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.command.ShellSession;
 import dev.kelpfs.shell.command.WorkingDirectory;
-import dev.kelpfs.shell.parser.ShellLine;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +18,12 @@ import java.util.function.Supplier;
  * not stop later commands, but causes a nonzero exit code. The admin lock is released on exit.
  */
 public final class Shell {
+    /** A source of shell input lines. */
+    interface LineSource extends Closeable {
+        /** Returns the next line, or empty at the end of input. */
+        Optional<String> next() throws IOException;
+    }
+
     private final Admin.Options options;
     private final ShellContext context;
     private final RpcChannels channels;

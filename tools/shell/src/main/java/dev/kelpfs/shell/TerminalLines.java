@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads lines from a terminal, with line editing, persistent history and tab completion of command names. */
-final class TerminalLines implements LineSource {
+final class TerminalLines implements Shell.LineSource {
     private static final Logger LOG = LoggerFactory.getLogger(TerminalLines.class);
     private static final String PROMPT = "> ";
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.kelpfs.flags.CommandLine;
 import dev.kelpfs.flags.ParseResult;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.parser.ShellLine;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.volume.ScrubVolumeRequest;
 import dev.kelpfs.wire.volume.ScrubVolumeResponse;

@@ -21,8 +21,7 @@ public enum ReadMode {
             case "local" -> LOCAL;
             case "proxy" -> PROXY;
             case "redirect" -> REDIRECT;
-            default ->
-                throw new IllegalArgumentException("readMode must be local, proxy or redirect, got \"" + text + "\"");
+            default -> throw new IllegalArgumentException("expected local, proxy or redirect, got \"" + text + "\"");
         };
     }
 }

@@ -13,7 +13,7 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellContext;
-import dev.kelpfs.shell.parser.ShellLine;
+import dev.kelpfs.shell.ShellLine;
 import dev.kelpfs.shell.progress.ProgressScreen;
 import dev.kelpfs.wire.kelp.ClusterHealth;
 import java.io.ByteArrayInputStream;

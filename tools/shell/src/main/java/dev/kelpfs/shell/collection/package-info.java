@@ -1,4 +1,4 @@
-/** The {@code collection.} commands, one per file. Source: docs/protocol/shell.md, Collection commands. */
+/** The {@code collection.} commands. Source: docs/protocol/shell.md, Collection commands. */
 @NullMarked
 package dev.kelpfs.shell.collection;
 

@@ -1,7 +1,5 @@
 /**
- * The shell command interface and its context. Start at {@link dev.kelpfs.shell.command.ShellCommand}. Each command has
- * its own class, in a package named after the command's prefix, and {@code dev.kelpfs.shell.ShellCommands} lists them
- * all.
+ * Shell commands and their context. Start at {@link dev.kelpfs.shell.command.ShellCommand}. Commands are declared in families, in a package named after their prefix, and {@code dev.kelpfs.shell.ShellCommands} lists the families.
  */
 @NullMarked
 package dev.kelpfs.shell.command;

@@ -116,7 +116,7 @@ public final class FileCommands {
         new EntryWalk(filer).children(selection.directory(), selection.prefix(), (directory, entry) -> {
             if (entry.getName().startsWith(".") && !run.flags().isOn("a")) return;
             count[0]++;
-            Row row = Row.of(directory, entry);
+            ListedEntry row = ListedEntry.of(directory, entry);
             if (json) run.json(row);
             else run.out().println(isLong ? row : entry.getName() + (entry.getIsDirectory() ? "/" : ""));
         });
@@ -124,7 +124,7 @@ public final class FileCommands {
     }
 
     /** One entry in the listing. JSON output has one object per line. */
-    record Row(
+    record ListedEntry(
             String path,
             boolean isDirectory,
             String mode,
@@ -133,7 +133,7 @@ public final class FileCommands {
             String group,
             long bytes,
             String modified) {
-        static Row of(String directory, Entry entry) {
+        static ListedEntry of(String directory, Entry entry) {
             FuseAttributes attributes = entry.getAttributes();
             String owner = attributes.getUserName().isEmpty()
                     ? Integer.toString(attributes.getUid())
@@ -141,7 +141,7 @@ public final class FileCommands {
             String group = attributes.getGroupNameCount() == 0
                     ? Integer.toString(attributes.getGid())
                     : attributes.getGroupName(0);
-            return new Row(
+            return new ListedEntry(
                     EntryWalk.join(directory, entry.getName()),
                     entry.getIsDirectory(),
                     EntryMode.text(attributes.getFileMode()),
@@ -163,13 +163,13 @@ public final class FileCommands {
         String path = Paths.oneOrCurrent(run);
         if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is not a directory");
         run.out().println(path);
-        Count count = new Count();
+        TreeCount count = new TreeCount();
         count.directories++;
         draw(new EntryWalk(filer), path, "", run.out(), count);
         run.out().println(count.directories + " directories, " + count.files + " files");
     }
 
-    private static final class Count {
+    private static final class TreeCount {
         private long directories;
         private long files;
     }
@@ -178,7 +178,7 @@ public final class FileCommands {
      * Prints the entries of one directory. Reads one entry ahead, because the last entry is drawn with a different
      * connector.
      */
-    private static void draw(EntryWalk walk, String directory, String indent, PrintStream out, Count count)
+    private static void draw(EntryWalk walk, String directory, String indent, PrintStream out, TreeCount count)
             throws IOException {
         Deque<Entry> pending = new ArrayDeque<>();
         walk.children(directory, "", (parent, entry) -> {
@@ -189,7 +189,13 @@ public final class FileCommands {
     }
 
     private static void draw(
-            EntryWalk walk, String directory, Entry entry, boolean isLast, String indent, PrintStream out, Count count)
+            EntryWalk walk,
+            String directory,
+            Entry entry,
+            boolean isLast,
+            String indent,
+            PrintStream out,
+            TreeCount count)
             throws IOException {
         out.println(indent + (isLast ? "└── " : "├── ") + entry.getName());
         if (entry.getIsDirectory()) {
@@ -206,19 +212,19 @@ public final class FileCommands {
         String path = Paths.oneOrCurrent(run);
         Selection selection = Selection.of(filer, path);
         try (Progress progress = run.progress("scanning", "entries")) {
-            print(run, json, path, selection, new EntryWalk(filer, progress));
+            printUsage(run, json, path, selection, new EntryWalk(filer, progress));
         }
     }
 
-    private static void print(CommandRun run, boolean json, String path, Selection selection, EntryWalk walk)
+    private static void printUsage(CommandRun run, boolean json, String path, Selection selection, EntryWalk walk)
             throws IOException {
         if (selection.prefix().isEmpty()) {
-            print(run, json, Usage.below(walk, path));
+            printUsage(run, json, Usage.below(walk, path));
             return;
         }
         walk.children(selection.directory(), selection.prefix(), (directory, entry) -> {
             String childPath = EntryWalk.join(directory, entry.getName());
-            print(
+            printUsage(
                     run,
                     json,
                     entry.getIsDirectory()
@@ -227,7 +233,7 @@ public final class FileCommands {
         });
     }
 
-    private static void print(CommandRun run, boolean json, Usage usage) {
+    private static void printUsage(CommandRun run, boolean json, Usage usage) {
         if (json) run.json(usage);
         else run.out().println(usage);
     }

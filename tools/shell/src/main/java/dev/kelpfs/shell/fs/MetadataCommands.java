@@ -38,8 +38,7 @@ public final class MetadataCommands {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
     private static final int MAX_CONCURRENT = 256;
-    private static final String LOG = "/topics/.system/log";
-    private static final long MAX_DAYS = 100_000;
+    private static final long MAX_LOG_DAYS = 100_000;
 
     private MetadataCommands() {}
 
@@ -221,24 +220,24 @@ public final class MetadataCommands {
 
     private static void purgeLog(CommandRun run) throws CommandException, IOException {
         long days = run.flags().unsigned("daysAgo");
-        if (days < 0 || days > MAX_DAYS) {
+        if (days < 0 || days > MAX_LOG_DAYS) {
             throw new CommandException(
-                    "-daysAgo must be between 0 and " + MAX_DAYS + ", got " + Long.toUnsignedString(days));
+                    "-daysAgo must be between 0 and " + MAX_LOG_DAYS + ", got " + Long.toUnsignedString(days));
         }
         long since = run.admin().clock().instant().minus(Duration.ofDays(days)).getEpochSecond();
         FilerClient filer = run.admin().filer().client();
         List<String> old = new ArrayList<>();
-        new EntryWalk(filer).children(LOG, "", (directory, day) -> {
+        new EntryWalk(filer).children(SYSTEM_LOG, "", (directory, day) -> {
             if (isOld(day, since)) old.add(day.getName());
         });
         for (String day : old) {
             filer.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(LOG)
+                    .setDirectory(SYSTEM_LOG)
                     .setName(day)
                     .setIsRecursive(true)
                     .setIsDeleteData(true)
                     .build());
-            if (run.flags().isOn("v")) run.out().println("deleted " + EntryWalk.join(LOG, day));
+            if (run.flags().isOn("v")) run.out().println("deleted " + EntryWalk.join(SYSTEM_LOG, day));
         }
         run.out().println("deleted " + old.size() + " days of change logs");
     }

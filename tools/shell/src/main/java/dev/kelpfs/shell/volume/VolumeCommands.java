@@ -37,7 +37,7 @@ import java.util.stream.Collectors;
 public final class VolumeCommands {
     private static final int MIB_SHIFT = 20;
     private static final int MAX_VOLUMES = 1_000;
-    private static final String ALL = "ALL_COLLECTIONS";
+    private static final String ALL_COLLECTIONS = "ALL_COLLECTIONS";
     private static final int MAX_CONCURRENT = 1_000;
     private static final String VACUUM_SWITCH =
             "The setting lasts until it is changed again or the leader changes. It does not affect manual runs"
@@ -287,9 +287,9 @@ public final class VolumeCommands {
 
     private static void balance(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         String collection = run.flags().text("collection");
-        Predicate<String> selected =
-                name -> collection.equals(ALL) || name.equals(collection.equals("_default") ? "" : collection);
-        if (!collection.equals(ALL)) KnownCollections.requireMatch(run, collection, selected);
+        Predicate<String> selected = name ->
+                collection.equals(ALL_COLLECTIONS) || name.equals(collection.equals("_default") ? "" : collection);
+        if (!collection.equals(ALL_COLLECTIONS)) KnownCollections.requireMatch(run, collection, selected);
         PlannedSteps.Planner planner = cluster -> MovePlanner.balance(
                 cluster, volume -> selected.test(volume.collection().text()));
 

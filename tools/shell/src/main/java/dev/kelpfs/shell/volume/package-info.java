@@ -1,4 +1,4 @@
-/** The {@code volume.} commands, one per file. Source: docs/protocol/shell.md, volume.list, Volume commands. */
+/** The {@code volume.} and {@code volumeServer.} commands. Source: docs/protocol/shell.md, volume.list, Volume commands. */
 @NullMarked
 package dev.kelpfs.shell.volume;
 

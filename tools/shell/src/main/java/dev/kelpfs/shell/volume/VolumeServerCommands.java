@@ -1,4 +1,4 @@
-package dev.kelpfs.shell.volumeserver;
+package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.MasterRpc;
@@ -13,7 +13,6 @@ import dev.kelpfs.repair.plan.MovePlanner;
 import dev.kelpfs.repair.step.PlanRunner;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.volume.Plans;
 import dev.kelpfs.wire.volume.VolumeServerLeaveRequest;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package dev.kelpfs.shell.parser;
+package dev.kelpfs.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -1,4 +1,4 @@
-package dev.kelpfs.shell.session;
+package dev.kelpfs.shell;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 
 /** Commands that take and release the admin lock, and pause a script. */
-public final class SessionCommands {
+final class SessionCommands {
     private static final int MAX_SECONDS = 7 * 24 * 3600;
 
     private SessionCommands() {}

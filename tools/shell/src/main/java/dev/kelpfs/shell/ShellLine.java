@@ -1,4 +1,4 @@
-package dev.kelpfs.shell.parser;
+package dev.kelpfs.shell;
 
 import java.util.ArrayList;
 import java.util.List;
