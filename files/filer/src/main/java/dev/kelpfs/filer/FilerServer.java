@@ -177,7 +177,10 @@ public final class FilerServer {
                         environment.ticker(),
                         RETENTION_INTERVAL,
                         () -> {
-                            if (log.isLeader()) namespace.receipts().dropExpired();
+                            if (log.isLeader())
+                                namespace
+                                        .receipts()
+                                        .dropExpired(environment.ticker().nanos());
                         })
                 .start());
         // Only for the embedded store: an external database may be shared with other filers.

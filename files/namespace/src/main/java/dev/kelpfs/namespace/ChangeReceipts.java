@@ -24,6 +24,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the changes of remote clients take effect exactly once. A change with an id stores a receipt in its own
@@ -37,6 +38,9 @@ public final class ChangeReceipts {
     /** How long a receipt is kept after its session's first change. Clients give up a session long before. */
     public static final Duration RETENTION = Duration.ofDays(1);
 
+    /** How long a receipt is kept even if the clock jumps ahead. Longer than a client uses a session. */
+    static final Duration MIN_UPTIME_RETENTION = Duration.ofHours(2);
+
     private static final String KEY_PREFIX = "kelp.receipt.";
     private static final int SESSION_BYTES = 16;
     private static final int EXPIRY_BATCH = 500;
@@ -48,6 +52,11 @@ public final class ChangeReceipts {
 
     /** One lock per session. No other lock is acquired while one of these is held. */
     private final PathLocks locks = new PathLocks();
+
+    /** The latest session at a time of the monotonic clock. */
+    private record Sighting(long session, long nanos) {}
+
+    private volatile @Nullable Sighting sighting;
 
     ChangeReceipts(EntryStore store, ChangeLog log, InstantSource clock) {
         this.store = store;
@@ -89,6 +98,7 @@ public final class ChangeReceipts {
     public ChangeReceipt resolve(ChangeId id) throws NamespaceException, IOException {
         log.awaitCurrent();
         try (var _ = lock(id)) {
+            log.settle();
             for (int attempt = 1; attempt <= ConflictException.MAX_ATTEMPTS; attempt++) {
                 try {
                     return resolve(log.begin(attempt), id);
@@ -120,9 +130,17 @@ public final class ChangeReceipts {
         return aborted;
     }
 
-    /** Deletes the receipts of the sessions that began more than {@link #RETENTION} ago. */
-    public void dropExpired() throws IOException {
-        long oldest = EpochNanos.of(clock.instant().minus(RETENTION));
+    /**
+     * Deletes the receipts of the sessions that began more than {@link #RETENTION} ago, and that a call saw at least two hours ago. Must not be called concurrently.
+     *
+     * @param nowNanos the time of a monotonic clock
+     */
+    public void dropExpired(long nowNanos) throws IOException {
+        Sighting before = sighting;
+        if (before != null && nowNanos - before.nanos < MIN_UPTIME_RETENTION.toNanos()) return;
+        sighting = new Sighting(store.lastNumber(Journal.SESSIONS), nowNanos);
+        if (before == null) return;
+        long oldest = Math.min(before.session, EpochNanos.of(clock.instant().minus(RETENTION)));
         while (true) {
             List<JournalRecord> expired = new ArrayList<>();
             store.read(

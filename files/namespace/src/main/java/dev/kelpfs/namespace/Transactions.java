@@ -64,6 +64,7 @@ final class Transactions {
             throws NamespaceException, IOException {
         return log.<T, NamespaceException>current(() ->
                 locks.run(paths.stream().map(PathLocks::key).toList(), held -> {
+                    log.settle();
                     for (int attempt = 1; attempt <= ConflictException.MAX_ATTEMPTS; attempt++) {
                         try {
                             return attempt(
@@ -100,6 +101,7 @@ final class Transactions {
                     locks.acquire(paths.stream().map(PathLocks::key).collect(Collectors.toSet()), Duration.ZERO);
             if (free.isEmpty()) return;
             try (PathLocks.Held held = free.get()) {
+                log.settle();
                 body.run(new LockedTransaction(held, log, receipts, clock, maxSteps, 1, false));
             }
         } catch (ConflictException e) {

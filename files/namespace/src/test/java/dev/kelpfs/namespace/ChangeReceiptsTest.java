@@ -11,8 +11,10 @@ import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.rules.PathRules;
+import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.Journal;
 import dev.kelpfs.namespace.store.MemoryStore;
+import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.ChangeId;
@@ -101,11 +103,51 @@ class ChangeReceiptsTest {
             List<ByteString> keys = sessions(store);
             assertThat(keys).hasSize(2);
 
-            namespace.receipts().dropExpired();
+            namespace.receipts().dropExpired(0);
+            namespace.receipts().dropExpired(1);
+            assertThat(sessions(store)).as("the clock may have jumped").isEqualTo(keys);
+            namespace.receipts().dropExpired(ChangeReceipts.MIN_UPTIME_RETENTION.toNanos());
 
             assertThat(sessions(store)).containsExactly(keys.getLast());
             assertThat(store.value(keys.getFirst())).isEmpty();
             assertThat(namespace.receipts().resolve(id('b', 1)).hasOutcome()).isTrue();
+        }
+    }
+
+    @Test
+    void changeThatTimedOutInTheDatabaseIsNotReportedAsAborted() throws Exception {
+        LateStore store = new LateStore();
+        try (Namespace namespace = standalone(store, InstantSource.system())) {
+            store.timesOut = true;
+            assertThatThrownBy(() -> create(namespace, FIRST)).isInstanceOf(IOException.class);
+            assertThat(namespace.receipts().resolve(FIRST).hasOutcome()).isTrue();
+        }
+    }
+
+    @Test
+    void nextTransactionSeesAChangeThatTimedOutInTheDatabase() throws Exception {
+        LateStore store = new LateStore();
+        try (Namespace namespace = standalone(store, InstantSource.system())) {
+            store.timesOut = true;
+            assertThatThrownBy(() -> create(namespace, FIRST)).isInstanceOf(IOException.class);
+            namespace.delete(FILE, DeleteOptions.DEFAULT);
+            namespace.create(EntryPath.parse("/other"), Entry.getDefaultInstance(), WriteOptions.DEFAULT);
+            assertThat(namespace.find(FILE)).isEmpty();
+        }
+    }
+
+    /** A database that applies a write that timed out just before the next one. */
+    private static final class LateStore extends MemoryStore {
+        boolean timesOut;
+        private List<StoreChange> late = List.of();
+
+        @Override
+        public void apply(List<StoreChange> changes) throws IOException {
+            super.apply(late);
+            late = timesOut ? List.copyOf(changes) : List.of();
+            timesOut = false;
+            if (!late.isEmpty()) throw new IOException("timed out");
+            super.apply(changes);
         }
     }
 
@@ -115,7 +157,7 @@ class ChangeReceiptsTest {
         return keys;
     }
 
-    private static Namespace standalone(MemoryStore store, InstantSource clock) throws IOException {
+    private static Namespace standalone(EntryStore store, InstantSource clock) throws IOException {
         return Namespace.open(
                 store,
                 ChangeLog.open(store, clock, new Random(1)),

@@ -51,6 +51,9 @@ public final class ChangeLog {
     /** Key of the latest dropped event's timestamp, stored in decimal. */
     private static final ByteString DROPPED_UNTIL_KEY = ByteString.copyFromUtf8("kelp.events-forgotten");
 
+    /** Key of the row that {@link #settle} writes. */
+    private static final ByteString BARRIER_KEY = ByteString.copyFromUtf8("kelp.barrier");
+
     private static final long LOST_NANOS = 1_000_000_000;
     /** How long a request waits for the filer to join its group, or for a read barrier. */
     private static final Duration AVAILABILITY_TIMEOUT = Duration.ofSeconds(8);
@@ -308,6 +311,18 @@ public final class ChangeLog {
     /** Returns the collections of deleted buckets whose data has not been removed yet. */
     public DroppedCollections droppedCollections() {
         return dropped;
+    }
+
+    /**
+     * Makes the outcome of earlier commits final. A write that timed out may still take effect in an external database,
+     * but never after a later write. Call this after taking a transaction's locks and before its reads, because the
+     * failed write may have held the same locks.
+     */
+    public void settle() throws IOException {
+        if (!writer.isInDoubt() || isReplicated()) return;
+        StoreTransaction barrier = begin();
+        barrier.putValue(BARRIER_KEY, ByteString.copyFromUtf8("1"));
+        commit(barrier);
     }
 
     /** Starts a transaction. */

@@ -41,6 +41,9 @@ final class LogWriter {
     @GuardedBy("writing")
     private boolean isReplica;
 
+    /** Whether the last write failed, so that an external database may still be applying it. */
+    private volatile boolean isInDoubt;
+
     /** Timestamp of the latest committed transaction. All changes up to this time are readable. */
     private volatile long committedNanos;
     /** Timestamp of the latest event. Transactions without events may be later. */
@@ -86,6 +89,7 @@ final class LogWriter {
                 isWritten = group.stream().allMatch(each -> each.failure == null);
             } finally {
                 if (!isWritten) recent.invalidate(assignedNanos);
+                isInDoubt = !isWritten || (isInDoubt && group.stream().allMatch(each -> each.changes.isEmpty()));
             }
             publish(group, isWritten);
             if (group.stream().anyMatch(each -> each.transaction.isDurable())) store.sync();
@@ -153,6 +157,10 @@ final class LogWriter {
             writing.unlock();
             wakeSubscribers();
         }
+    }
+
+    boolean isInDoubt() {
+        return isInDoubt;
     }
 
     long committedNanos() {
