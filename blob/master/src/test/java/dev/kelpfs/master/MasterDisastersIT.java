@@ -23,6 +23,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
@@ -64,12 +65,16 @@ class MasterDisastersIT {
     void standaloneMasterSkipsIdsOnlyOnACopy(TestDirectory directory) throws Exception {
         try (ThreeMasters masters = new ThreeMasters(directory)) {
             masters.start(0, 0, ALONE);
+            FileTime backedUp = Files.getLastModifiedTime(masters.stateOf(0, 0).resolve("origin"));
             copy(masters.directoryOf(0, 0), masters.directoryOf(0, 1));
             masters.stop(0);
             masters.start(0, 0, ALONE);
             FileId before = assignOnNewServer(masters, "v1");
             assertThat(before.volume().value()).isLessThan(100);
             masters.stop(0);
+            assertThat(Files.getLastModifiedTime(masters.stateOf(0, 0).resolve("origin")))
+                    .as("rsync would not restore a marker with the same time")
+                    .isNotEqualTo(backedUp);
 
             // Restore once over the files of the original, and once elsewhere.
             copy(masters.directoryOf(0, 1), masters.directoryOf(0, 0));

@@ -52,10 +52,14 @@ final class CopyMarker {
         Path next = directory.resolve(NAME + ".tmp");
         disk.delete(next);
         try (DiskFile file = disk.open(next, Open.CREATE)) {
-            // A fixed modification time, because it may be part of the fingerprint.
-            disk.setModified(next, 0);
+            // The modification time may be part of the fingerprint, so the write must not change it. It differs from
+            // the last one, because rsync skips a file whose size and time are unchanged.
+            Path last = directory.resolve(NAME);
+            long modified = Math.max(
+                    disk.modifiedEpochSeconds(next), disk.exists(last) ? disk.modifiedEpochSeconds(last) + 1 : 0);
+            disk.setModified(next, modified);
             file.write(US_ASCII.encode(disk.fingerprint(next).orElseThrow() + "\n"), 0);
-            disk.setModified(next, 0);
+            disk.setModified(next, modified);
         }
         disk.rename(next, directory.resolve(NAME));
     }
