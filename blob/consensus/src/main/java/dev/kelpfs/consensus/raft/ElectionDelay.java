@@ -42,8 +42,7 @@ public record ElectionDelay(long addedNanos, long raisedNanos, long changedNanos
      * @param servers the number of volume servers that must reconnect to the new leader
      */
     public static Duration electionCost(int servers) {
-        Duration cost = BASE_COST.plus(COST_PER_SERVER.multipliedBy(servers));
-        return cost.compareTo(MAX) < 0 ? cost : MAX;
+        return Duration.ofNanos(Math.min(BASE_COST.toNanos() + servers * COST_PER_SERVER.toNanos(), MAX.toNanos()));
     }
 
     /** Returns the delay at the given time. */
