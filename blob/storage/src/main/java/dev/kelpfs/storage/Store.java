@@ -66,6 +66,9 @@ public final class Store implements AutoCloseable {
     /** Volumes that were unmounted on request and whose files still exist. */
     private final Set<VolumeId> unmounted = ConcurrentHashMap.newKeySet();
 
+    /** Volumes whose last unmount could not sync them. */
+    private final Set<VolumeId> unsynced = ConcurrentHashMap.newKeySet();
+
     private final Set<VolumeId> deleted = ConcurrentHashMap.newKeySet();
 
     private final EcStore shards;
@@ -345,10 +348,33 @@ public final class Store implements AutoCloseable {
             if (volume.isPresent()) {
                 found = true;
                 unmounted.add(id);
-                volume.get().unmount(true);
+                unsynced.add(id);
+                if (volume.get().unmount(true)) unsynced.remove(id);
             }
         }
         return found;
+    }
+
+    /**
+     * Makes everything written to a volume durable, also if it is being unmounted. Does nothing if it does not exist.
+     *
+     * @throws IOException if the sync failed, now or when the volume was unmounted
+     */
+    public void sync(VolumeId id) throws IOException {
+        Volume volume = serving.get(id);
+        try {
+            if (volume != null) {
+                volume.sync();
+                return;
+            }
+        } catch (IOException e) {
+            if (serving.get(id) == volume) throw e;
+        }
+        // Waits for an unmount in progress.
+        synchronized (this) {
+            if (unmounted.contains(id) && unsynced.contains(id))
+                throw new IOException("volume " + id + " was unmounted without a sync");
+        }
     }
 
     /**

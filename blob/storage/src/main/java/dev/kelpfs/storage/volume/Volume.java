@@ -410,18 +410,20 @@ public final class Volume {
      * Unmounts the volume. Any vacuum is stopped, queued appends are rejected, and in-flight reads are allowed to
      * finish. If {@code sync} is true, the files are synced first.
      *
+     * @return false if the last writes are in doubt, because an earlier sync failed
      * @throws IOException if the sync failed; the volume is unmounted regardless
      */
-    public void unmount(boolean sync) throws IOException {
+    public boolean unmount(boolean sync) throws IOException {
         // Stop the rewrite outside the rewrite lock's monitor, because stop() waits for that lock to be released.
         rewriteLock.close().ifPresent(RewriteOwner::stop);
         FileGeneration generation = detach(_ -> true);
-        if (generation == null) return;
+        if (generation == null) return true;
         try {
             if (sync && !readOnly().has(ReadOnlyCause.UNWRITABLE) && !readOnly().has(ReadOnlyCause.SYNC_FAILED)) {
                 generation.dat.sync();
                 generation.idx.sync();
             }
+            return !readOnly().has(ReadOnlyCause.SYNC_FAILED);
         } finally {
             generation.releaseAndClose();
         }

@@ -363,7 +363,7 @@ class VolumeTest {
         assertThat(volume.append(draft(3, 1, HELLO), Durability.POWER_LOSS)).isInstanceOf(AppendResult.ReadOnly.class);
         assertThatThrownBy(volume::sync).isInstanceOf(IOException.class);
         assertThat(volume.markWritable().has(ReadOnlyCause.SYNC_FAILED)).isTrue();
-        volume.unmount(true);
+        assertThat(volume.unmount(true)).as("whether its writes are durable").isFalse();
         assertThat(syncs.get()).isEqualTo(before);
     }
 

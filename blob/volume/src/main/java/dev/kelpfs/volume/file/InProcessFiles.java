@@ -139,17 +139,12 @@ public final class InProcessFiles {
     }
 
     /**
-     * Makes all files in a local volume durable. Does nothing if the volume is not mounted, because unmounting syncs it.
+     * Makes all files in a local volume durable. See {@link Store#sync}.
      *
      * @throws IOException if the sync failed, after which the volume is read-only
      */
     public void sync(VolumeId id) throws IOException {
-        Optional<Volume> volume = store.volume(id);
-        try {
-            if (volume.isPresent()) volume.get().sync();
-        } catch (IOException e) {
-            if (store.volume(id).equals(volume)) throw e;
-        }
+        store.sync(id);
     }
 
     /** Returns whether a volume is mounted on this server. */
