@@ -24,7 +24,7 @@ final class ReplicaRequests {
      * Timeout for replica writes and deletes. A live server responds within milliseconds, but a disk may stall for
      * several seconds.
      */
-    static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     /** Timeout for writes with fsync, which also have to wait for earlier writes to the same disk. */
     private static final Duration SYNC_TIMEOUT = Duration.ofSeconds(30);
     /** Timeout for forwarded requests. The target server has to wait for its peers, and possibly for their fsyncs. */
@@ -40,7 +40,12 @@ final class ReplicaRequests {
     List<PeerRequest> write(ReplicaWrite write, List<String> peers, String requestId) {
         String target = write.rawPath() + "?type=replicate&ttl=" + write.ttl() + "&ts=" + write.modifiedEpochSeconds()
                 + (write.fsync() ? "&fsync=true" : "") + (write.manifest() ? "&cm=true" : "");
-        return form(write, peers, target, requestId, List.of(), write.fsync() ? SYNC_TIMEOUT : TIMEOUT);
+        return form(write, peers, target, requestId, List.of(), timeout(write));
+    }
+
+    /** Returns how long a replica may take for a write. */
+    static Duration timeout(ReplicaWrite write) {
+        return write.fsync() ? SYNC_TIMEOUT : TIMEOUT;
     }
 
     /**

@@ -136,7 +136,7 @@ public final class Replicator {
             boolean sent = client.sendMessage(
                     peer,
                     out -> ReplicaWriteMessage.write(write, out),
-                    ReplicaRequests.TIMEOUT,
+                    ReplicaRequests.timeout(write),
                     new MessageResponse(peer, write, acks));
             if (!sent) formPeers.add(peer);
         }
