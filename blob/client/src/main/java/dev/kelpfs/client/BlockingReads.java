@@ -38,9 +38,12 @@ final class BlockingReads {
      * @param idleTimeout maximum gap while reading the body
      * @throws HttpTimeoutException if the response does not start in time
      */
-    static Response get(HttpRequest request, Duration connectTimeout, Duration idleTimeout) throws IOException {
+    static Response get(HttpRequest request, Duration connectTimeout, Duration idleTimeout, BodyTimeout bodyTimeout)
+            throws IOException {
         requireNoInterrupt();
+        // The socket has one timeout for the whole response, so a stall is also detected before the response starts.
         Duration limit = request.timeout().orElse(idleTimeout);
+        if (bodyTimeout.stall().compareTo(idleTimeout) < 0) limit = TimeLimit.shorter(limit, bodyTimeout.stall());
         HttpURLConnection connection = (HttpURLConnection) request.uri().toURL().openConnection();
         connection.setConnectTimeout(millis(TimeLimit.shorter(limit, connectTimeout)));
         connection.setReadTimeout(millis(limit));
@@ -56,8 +59,9 @@ final class BlockingReads {
             InputStream body = status < FIRST_ERROR ? connection.getInputStream() : connection.getErrorStream();
             HttpHeaders headers = headers(connection);
             long length = headers.firstValueAsLong("Content-Length").orElse(-1);
-            InputStream checked =
-                    body == null ? InputStream.nullInputStream() : new Body(body, length, limit, idleTimeout);
+            InputStream checked = body == null
+                    ? InputStream.nullInputStream()
+                    : new Body(body, length, limit, bodyTimeout.of(headers, idleTimeout), bodyTimeout.onExpiry());
             return new Response(request, status, headers, checked);
         } catch (SocketTimeoutException e) {
             HttpTimeoutException timeout = new HttpTimeoutException("no response within " + limit.toMillis() + " ms");
@@ -94,12 +98,14 @@ final class BlockingReads {
         private final InputStream in;
         private final Duration socketTimeout;
         private final Duration idleTimeout;
+        private final Runnable onTimeout;
         /** Remaining bytes, or -1 if the length is unknown. */
         private long remaining;
 
         private boolean closed;
 
-        Body(InputStream in, long length, Duration socketTimeout, Duration idleTimeout) {
+        Body(InputStream in, long length, Duration socketTimeout, Duration idleTimeout, Runnable onTimeout) {
+            this.onTimeout = onTimeout;
             this.in = in;
             this.remaining = length;
             this.socketTimeout = socketTimeout;
@@ -133,7 +139,9 @@ final class BlockingReads {
                     waited = waited.plus(socketTimeout);
                     // Without a length the body uses chunked encoding, whose reader cannot resume after a timeout.
                     boolean expired = remaining < 0 || waited.compareTo(idleTimeout) >= 0;
-                    if (expired) throw new IOException("no data received for " + waited.toMillis() + " ms", e);
+                    if (!expired) continue;
+                    onTimeout.run();
+                    throw new IOException("no data received for " + waited.toMillis() + " ms", e);
                 }
             }
         }

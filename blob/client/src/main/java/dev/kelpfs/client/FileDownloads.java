@@ -1,6 +1,7 @@
 package dev.kelpfs.client;
 
 import dev.kelpfs.client.VolumeServerClient.Response;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import java.net.http.HttpRequest;
@@ -12,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * a server reports overload or no master responds, the known servers are retried with backoff; see {@link RetryPolicy}.
  * The total time is bounded by the read's {@link TimeLimit}. A replica that is overdue (see {@link HedgeDelay}) keeps its request
  * while the next one is tried, and the first response wins. A server that timed out or was overdue is moved to the end of the replica
- * list for one minute, or until it responds. Thread-safe; every call blocks.
+ * list for one minute, or until it responds. A body that stalls is
+ * resumed from another replica. Thread-safe; every call blocks.
  */
 final class FileDownloads {
     private static final int UNAUTHORIZED = 401;
@@ -31,6 +34,12 @@ final class FileDownloads {
      * pass.
      */
     private static final int LATER_STEPS = 2;
+
+    /** A body has stalled if nothing arrives for this multiple of the hedge delay. */
+    private static final int STALL_FACTOR = 4;
+
+    /** Number of responses per file that are given up when they stall. Later ones get the full idle timeout. */
+    private static final int MAX_STALLS = 2;
 
     private static final Duration INITIAL_LOOKUP_TIMEOUT = Duration.ofSeconds(1);
 
@@ -69,8 +78,9 @@ final class FileDownloads {
      *
      * @param range the bytes to read, or empty for the whole file
      */
-    Optional<FileContent> open(FileId id, Optional<ByteRange> range) throws KelpException {
-        Optional<Response> found = fetch(id, "GET", range);
+    Optional<FileContent> open(FileId id, Optional<ByteRange> range, ExpectedChunk expected) throws KelpException {
+        AtomicInteger responses = new AtomicInteger(1);
+        Optional<Response> found = fetch(new Read(id, "GET", range, expected, true));
         if (found.isEmpty()) return Optional.empty();
         Response response = found.get();
         OptionalLong bodyBytes = FileInfoHeaders.bodyBytes(response.headers());
@@ -85,21 +95,22 @@ final class FileDownloads {
                 bodyBytes,
                 isEntireFile,
                 info.etag(),
-                rest -> fetch(id, "GET", Optional.of(rest)));
+                rest -> fetch(
+                        new Read(id, "GET", Optional.of(rest), expected, responses.incrementAndGet() <= MAX_STALLS)));
         return Optional.of(new FileContent(info, offset, bodyBytes, body));
     }
 
     Optional<FileInfo> info(FileId id) throws KelpException {
-        Optional<Response> found = fetch(id, "HEAD", Optional.empty());
+        Optional<Response> found = fetch(new Read(id, "HEAD", Optional.empty(), ExpectedChunk.UNKNOWN, false));
         if (found.isEmpty()) return Optional.empty();
         try (Response response = found.get()) {
             return Optional.of(FileInfoHeaders.info(response.headers(), FileInfoHeaders.bodyBytes(response.headers())));
         }
     }
 
-    private Optional<Response> fetch(FileId id, String method, Optional<ByteRange> range) throws KelpException {
+    private Optional<Response> fetch(Read read) throws KelpException {
         long startNanos = options.ticker().nanos();
-        Read read = new Read(id, method, range, TimeLimit.ofRead(options));
+
         RetryPolicy retry = new RetryPolicy(options.retryTimeout());
         for (int round = 1; ; round++) {
             try {
@@ -111,17 +122,22 @@ final class FileDownloads {
                                 ? retry.waitAfter(round, masterOutageDuration.apply(startNanos))
                                 : Optional.empty();
                 if (wait.isEmpty() || Thread.currentThread().isInterrupted()) throw e;
-                Sleeper.of(wait.get(), "read of " + id);
+                Sleeper.of(wait.get(), "read of " + read.id);
             }
         }
     }
 
     /** The state of one read across all its rounds. */
-    private static final class Read {
+    private final class Read {
         final FileId id;
         final String method;
         final Optional<ByteRange> range;
-        final TimeLimit time;
+        final ExpectedChunk expected;
+        final TimeLimit time = TimeLimit.ofRead(options);
+
+        /** Whether a stalled response is given up early. Cleared once every replica has been tried. */
+        volatile boolean detectsStalls;
+
         /**
          * Timeout for the next master lookup. It doubles after each attempt, so that a lookup on a slow master
          * eventually succeeds.
@@ -130,11 +146,12 @@ final class FileDownloads {
         /** True if the location lookup in the last round reached no master, so the cached locations were used again. */
         boolean isMasterUnreachable;
 
-        Read(FileId id, String method, Optional<ByteRange> range, TimeLimit time) {
+        Read(FileId id, String method, Optional<ByteRange> range, ExpectedChunk expected, boolean detectsStalls) {
             this.id = id;
             this.method = method;
             this.range = range;
-            this.time = time;
+            this.expected = expected;
+            this.detectsStalls = detectsStalls;
         }
     }
 
@@ -144,8 +161,10 @@ final class FileDownloads {
         List<Location> known = unresponsive.deprioritize(locations.find(volume, read.time));
         if (known.isEmpty()) return Optional.empty();
         List<KelpException> failures = new ArrayList<>();
+        if (known.size() == 1) read.detectsStalls = false;
         Response response = tryServers(read, known, LATER_STEPS, failures);
         if (response != null) return Optional.of(response);
+        read.detectsStalls = false;
         List<Location> refreshed = unresponsive.deprioritize(currentServers(read, known, !failures.isEmpty()));
         // If no server has the file, a second round only helps if the volume's locations have changed.
         boolean retry = !failures.isEmpty() || !sameServers(known, refreshed);
@@ -268,7 +287,8 @@ final class FileDownloads {
 
     private Response send(Read read, Location server, String token, Duration limit) throws KelpException {
         String target = options.behavior().readDeleted() ? read.id + "?readDeleted=true" : read.id.toString();
-        HttpRequest.Builder request = volumes.request(server, target, token).timeout(limit);
+        HttpRequest.Builder request =
+                volumes.request(server, read.expected.addTo(target), token).timeout(limit);
         read.range.ifPresent(bytes -> request.header("Range", "bytes=" + bytes.header()));
         try {
             boolean large = read.range
@@ -277,12 +297,17 @@ final class FileDownloads {
             Response response = volumes.send(
                     request.method(read.method, HttpRequest.BodyPublishers.noBody())
                             .build(),
-                    large);
+                    large,
+                    new BodyTimeout(stallTimeout(read), () -> unresponsive.add(server.url())));
             unresponsive.remove(server.url());
             return response;
         } catch (KelpException e) {
             if (e.getCause() instanceof HttpTimeoutException) unresponsive.add(server.url());
             throw e;
         }
+    }
+
+    private Duration stallTimeout(Read read) {
+        return read.detectsStalls ? Duration.ofNanos(delay.current().toNanos() * STALL_FACTOR) : TimeLimit.IDLE_TIMEOUT;
     }
 }

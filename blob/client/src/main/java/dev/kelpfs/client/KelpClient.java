@@ -1,6 +1,7 @@
 package dev.kelpfs.client;
 
 import dev.kelpfs.client.FileUploads.Piece;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.rpc.KelpPeerHeader;
@@ -176,7 +177,7 @@ public final class KelpClient implements AutoCloseable {
      */
     public Optional<FileContent> get(FileId id) throws KelpException {
         follow();
-        return reads.open(id, Optional.empty());
+        return reads.open(id, Optional.empty(), ExpectedChunk.UNKNOWN);
     }
 
     /**
@@ -186,8 +187,13 @@ public final class KelpClient implements AutoCloseable {
      * @throws KelpException with status 416 if the range starts past the end, or as for {@link #get(FileId)}
      */
     public Optional<FileContent> get(FileId id, ByteRange range) throws KelpException {
+        return get(id, range, ExpectedChunk.UNKNOWN);
+    }
+
+    /** Like {@link #get(FileId, ByteRange)}, for a file whose length and compression are recorded elsewhere. */
+    public Optional<FileContent> get(FileId id, ByteRange range, ExpectedChunk expected) throws KelpException {
         follow();
-        return reads.open(id, Optional.of(range));
+        return reads.open(id, Optional.of(range), expected);
     }
 
     /**

@@ -30,6 +30,7 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
     private static final int BATCHES = 16;
 
     private final Duration timeout;
+    private final Runnable onTimeout;
     /** Holds at most the requested batches and the end marker. */
     private final BlockingQueue<List<ByteBuffer>> arrived = new LinkedBlockingQueue<>();
 
@@ -44,7 +45,8 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
     /** The error that ended the body, if any. Written before the end marker is queued. */
     private volatile @Nullable Throwable failure;
 
-    ReadTimeoutInputStream(Duration timeout) {
+    ReadTimeoutInputStream(Duration timeout, Runnable onTimeout) {
+        this.onTimeout = onTimeout;
         this.timeout = timeout;
     }
 
@@ -146,6 +148,7 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
             List<ByteBuffer> buffers = arrived.poll(timeout.toMillis(), TimeUnit.MILLISECONDS);
             if (buffers != null) return buffers;
             close();
+            onTimeout.run();
             failure = new IOException("no data received for " + timeout.toMillis() + " ms");
             return END;
         } catch (InterruptedException e) {

@@ -108,7 +108,7 @@ final class VolumeServerClient {
      * @throws KelpException if there was no response; the request may or may not have arrived
      */
     Response send(HttpRequest request) throws KelpException {
-        return send(request, false);
+        return send(request, false, BodyTimeout.DEFAULT);
     }
 
     /**
@@ -116,13 +116,16 @@ final class VolumeServerClient {
      *
      * @param large whether this is a GET for at least {@link BlockingReads#MIN_BYTES} bytes
      */
-    Response send(HttpRequest request, boolean large) throws KelpException {
+    Response send(HttpRequest request, boolean large, BodyTimeout bodyTimeout) throws KelpException {
         try {
             Duration idleTimeout = TimeLimit.shorter(options.requestTimeout(), TimeLimit.IDLE_TIMEOUT);
             if (large && options.tls().http().tls().isEmpty())
-                return BlockingReads.get(request, CONNECT_TIMEOUT, idleTimeout);
-            HttpResponse<InputStream> response =
-                    http.get().send(request, head -> new ReadTimeoutInputStream(idleTimeout));
+                return BlockingReads.get(request, CONNECT_TIMEOUT, idleTimeout, bodyTimeout);
+            HttpResponse<InputStream> response = http.get()
+                    .send(
+                            request,
+                            head -> new ReadTimeoutInputStream(
+                                    bodyTimeout.of(head.headers(), idleTimeout), bodyTimeout.onExpiry()));
             return new Response(request, response.statusCode(), response.headers(), response.body());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -16,9 +16,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests large range reads, which use a different code path than small ones. */
 class BlockingReadsTest {
@@ -65,6 +69,25 @@ class BlockingReadsTest {
         assertThat(read.info().bytes()).hasValue(content.length);
         assertThat(Arrays.equals(read.readAll(), part)).isTrue();
         assertThat(cluster.cuts).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1000, BlockingReads.MIN_BYTES})
+    void resumesStalledBodyFromOtherReplica(int bytes) throws IOException {
+        try (KelpClient patient = KelpClient.connect(ClientOptions.of(cluster.masterAddress()))) {
+            // The first read lowers the hedge delay.
+            patient.get(stored.id(), ByteRange.of(0, 1)).orElseThrow().readAll();
+            cluster.cuts.add(100);
+            // Unless the client moves on, the server gives up first, which completes the gate.
+            cluster.abortGate = new CompletableFuture<Void>().completeOnTimeout(null, 20, TimeUnit.SECONDS);
+            byte[] read = patient.get(stored.id(), ByteRange.of(5, bytes))
+                    .orElseThrow()
+                    .readAll();
+            assertThat(cluster.abortGate.complete(null))
+                    .as("the first server was still silent")
+                    .isTrue();
+            assertThat(Arrays.equals(read, Arrays.copyOf(part, bytes))).isTrue();
+        }
     }
 
     @Test
@@ -123,11 +146,11 @@ class BlockingReadsTest {
     void stallMayExceedSocketTimeout() throws IOException {
         Duration second = Duration.ofSeconds(1);
         Duration pause = Duration.ofSeconds(3);
-        assertThat(new BlockingReads.Body(after(2), 1, second, pause).read(new byte[1]))
+        assertThat(new BlockingReads.Body(after(2), 1, second, pause, () -> {}).read(new byte[1]))
                 .isEqualTo(1);
-        assertThatThrownBy(() -> new BlockingReads.Body(after(3), 1, second, pause).read(new byte[1]))
+        assertThatThrownBy(() -> new BlockingReads.Body(after(3), 1, second, pause, () -> {}).read(new byte[1]))
                 .hasMessageContaining("no data received for 3000 ms");
-        assertThatThrownBy(() -> new BlockingReads.Body(after(1), -1, second, pause).read(new byte[1]))
+        assertThatThrownBy(() -> new BlockingReads.Body(after(1), -1, second, pause, () -> {}).read(new byte[1]))
                 .hasMessageContaining("no data received for 1000 ms");
     }
 
@@ -154,7 +177,8 @@ class BlockingReadsTest {
             HttpRequest request = HttpRequest.newBuilder(URI.create(address + "/here"))
                     .header("Range", "bytes=" + PART.header())
                     .build();
-            try (InputStream body = BlockingReads.get(request, Duration.ofSeconds(30), Duration.ofSeconds(30))
+            try (InputStream body = BlockingReads.get(
+                            request, Duration.ofSeconds(30), Duration.ofSeconds(30), BodyTimeout.DEFAULT)
                     .body()) {
                 assertThat(body.readAllBytes())
                         .asString(StandardCharsets.US_ASCII)

@@ -15,6 +15,7 @@ import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.volume.Durability;
+import dev.kelpfs.storage.volume.SyncPoints;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeContext;
 import dev.kelpfs.storage.volume.VolumeOpener;
@@ -101,7 +102,14 @@ final class DataDirectory {
         // per volume would slow down startup.
         Random seeds = new Random(environment.random().nextLong());
         this.context = new VolumeContext(
-                disk, environment.clock(), environment.ticker(), threads, minDurability, seeds, this::onOutOfSpace);
+                disk,
+                environment.clock(),
+                environment.ticker(),
+                threads,
+                minDurability,
+                seeds,
+                this::onOutOfSpace,
+                SyncPoints.open(disk, options.path()));
     }
 
     /** Opens and locks the directory. Call {@link #loadNew} to load its volumes. */
@@ -185,7 +193,7 @@ final class DataDirectory {
         threads.forEach(names.values(), name -> {
             try {
                 if (found.plain().contains(name.toString())) mounted(VolumeOpener.openPlain(context, files(name)));
-                else mount(name);
+                else VolumeOpener.open(context, files(name)).ifPresent(this::mounted);
             } catch (VolumeRejectedException e) {
                 reject(name, String.valueOf(e.getMessage()));
             } catch (IOException e) {
@@ -195,6 +203,7 @@ final class DataDirectory {
                 reject(name, "failed to open: " + e);
             }
         });
+        context.syncPoints().sync();
     }
 
     private DirectoryScan scan() throws IOException {
@@ -215,6 +224,7 @@ final class DataDirectory {
     /** Mounts a volume, or returns empty if it has no files here. */
     Optional<Volume> mount(VolumeName name) throws IOException {
         Optional<Volume> volume = VolumeOpener.open(context, files(name));
+        context.syncPoints().sync();
         volume.ifPresent(this::mounted);
         return volume;
     }
@@ -227,6 +237,7 @@ final class DataDirectory {
     Volume create(VolumeName name, NewVolume requested) throws IOException {
         Volume volume = VolumeOpener.create(
                 context, files(name), requested.placement(), requested.ttl(), requested.reserveBytes());
+        context.syncPoints().sync();
         mounted(volume);
         return volume;
     }
@@ -488,6 +499,7 @@ final class DataDirectory {
             });
             volumes.clear();
             threads.close();
+            context.syncPoints().close();
         } finally {
             lock.close();
         }

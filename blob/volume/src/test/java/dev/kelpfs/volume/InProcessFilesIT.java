@@ -3,6 +3,7 @@ package dev.kelpfs.volume;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.testkit.TestDirectories;
@@ -60,7 +61,7 @@ class InProcessFilesIT {
     }
 
     private Optional<byte[]> read(FileId id, long from, int count) throws IOException, InterruptedException {
-        Optional<UncompressedContent> found = files.open(id, count);
+        Optional<UncompressedContent> found = files.open(id, ExpectedChunk.UNKNOWN, count);
         if (found.isEmpty()) return Optional.empty();
         try (UncompressedContent content = found.get();
                 InputStream in = content.open(from)) {
@@ -133,11 +134,12 @@ class InProcessFilesIT {
             InProcessFiles limitedFiles =
                     limited.server().offered(InProcessFiles.class).orElseThrow();
             limitedFiles.store(file(ID, content(100)));
-            try (UncompressedContent first = limitedFiles.open(ID, 100).orElseThrow()) {
-                assertThat(limitedFiles.open(ID, 100)).isEmpty();
+            try (UncompressedContent first =
+                    limitedFiles.open(ID, ExpectedChunk.UNKNOWN, 100).orElseThrow()) {
+                assertThat(limitedFiles.open(ID, ExpectedChunk.UNKNOWN, 100)).isEmpty();
                 assertThat(first.open(0).readAllBytes()).isEqualTo(content(100));
             }
-            limitedFiles.open(ID, 100).orElseThrow().close();
+            limitedFiles.open(ID, ExpectedChunk.UNKNOWN, 100).orElseThrow().close();
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.chunks;
 
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -52,7 +53,7 @@ final class ChunkContents {
         boolean handedOver = false;
         try {
             InputStream in = chunk.getCipherKey().isEmpty()
-                    ? store.open(idOf(chunk), offset, length)
+                    ? store.open(idOf(chunk), ChunkStore.expected(chunk), offset, length)
                     : decrypted(chunk, offset, length);
             handedOver = true;
             return new ReleasingStream(in, reservation);
@@ -100,7 +101,7 @@ final class ChunkContents {
     }
 
     private byte[] read(FileId id, int maxBytes) throws IOException {
-        try (InputStream in = store.open(id, 0, maxBytes + 1L)) {
+        try (InputStream in = store.open(id, ExpectedChunk.UNKNOWN, 0, maxBytes + 1L)) {
             byte[] stored = in.readNBytes(maxBytes + 1);
             if (stored.length > maxBytes)
                 throw new IOException("chunk " + id + " is larger than " + maxBytes + " bytes");

@@ -1,7 +1,9 @@
 package dev.kelpfs.chunks;
 
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -31,11 +33,19 @@ public interface ChunkStore {
     /**
      * Opens a byte range of a chunk. The stream ends early if the chunk is shorter than the range.
      *
+     * @param expected see {@link #expected}
      * @param offset offset into the uncompressed chunk, in bytes
      * @param length at least 1
      * @throws IOException if the chunk does not exist or none of its replicas could be read
      */
-    InputStream open(FileId id, long offset, long length) throws IOException;
+    InputStream open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException;
+
+    /** Returns what a chunk list records about the file that holds a chunk. */
+    static ExpectedChunk expected(FileChunk chunk) {
+        // The size of these chunks is not that of their files. They fail to decrypt or parse if they are misread.
+        if (chunk.getIsChunkManifest() || !chunk.getCipherKey().isEmpty()) return ExpectedChunk.UNKNOWN;
+        return new ExpectedChunk(chunk.getSize(), chunk.getIsCompressed());
+    }
 
     /** Deletes unused chunks. Never fails: chunks on unreachable servers remain as garbage. */
     void discard(Collection<FileId> ids);

@@ -6,6 +6,7 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.NewFile;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,8 +44,8 @@ public final class ClusterChunkStore implements ChunkStore {
     }
 
     @Override
-    public InputStream open(FileId id, long offset, long length) throws IOException {
-        FileContent content = client.get(id, ByteRange.of(offset, length))
+    public InputStream open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
+        FileContent content = client.get(id, ByteRange.of(offset, length), expected)
                 .orElseThrow(() -> new KelpException("chunk " + id + " is not on any volume server"));
         return content.body();
     }

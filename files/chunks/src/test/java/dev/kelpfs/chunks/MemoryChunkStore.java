@@ -2,6 +2,7 @@ package dev.kelpfs.chunks;
 
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.Cookie;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.VolumeId;
@@ -33,7 +34,7 @@ final class MemoryChunkStore implements ChunkStore {
     }
 
     @Override
-    public InputStream open(FileId id, long offset, long length) throws IOException {
+    public InputStream open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
         StoredForm chunk = chunks.get(id);
         if (chunk == null) throw new IOException("no chunk " + id);
         byte[] content = chunk.bytes();

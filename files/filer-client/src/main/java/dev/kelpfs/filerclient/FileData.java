@@ -13,6 +13,7 @@ import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WriteSpec.Inlining;
 import dev.kelpfs.chunks.WriteSpec.Place;
 import dev.kelpfs.chunks.WrittenContent;
+import dev.kelpfs.client.ByteRange;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.Placement;
@@ -272,7 +273,7 @@ public final class FileData implements AutoCloseable {
                 .orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid file id"));
         byte[] content;
         try (InputStream in = now.client
-                .get(old)
+                .get(old, ByteRange.from(0), ChunkStore.expected(chunk))
                 .orElseThrow(() -> new IOException("chunk " + old + " is not on any volume server"))
                 .body()) {
             content = in.readAllBytes();

@@ -8,6 +8,7 @@ import dev.kelpfs.client.Location;
 import dev.kelpfs.client.NewFile;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.client.UploadSteps;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.wire.filer.AssignVolumeResponse;
 import dev.kelpfs.wire.kelp.AssignedData;
@@ -72,8 +73,8 @@ final class PlacedChunkStore implements ChunkStore {
     }
 
     @Override
-    public InputStream open(FileId id, long offset, long length) throws IOException {
-        return chunks.open(id, offset, length);
+    public InputStream open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
+        return chunks.open(id, expected, offset, length);
     }
 
     @Override

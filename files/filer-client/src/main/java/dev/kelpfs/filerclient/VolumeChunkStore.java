@@ -6,6 +6,7 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.Location;
 import dev.kelpfs.client.NewFile;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.wire.kelp.AssignedData;
@@ -51,8 +52,8 @@ final class VolumeChunkStore implements ChunkStore {
     }
 
     @Override
-    public InputStream open(FileId id, long offset, long length) throws IOException {
-        return chunks.open(id, offset, length);
+    public InputStream open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
+        return chunks.open(id, expected, offset, length);
     }
 
     @Override

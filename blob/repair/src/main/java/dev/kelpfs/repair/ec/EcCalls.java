@@ -308,6 +308,19 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                         .build()));
     }
 
+    /** Verifies a server's shards against their checksums and repairs them. Returns those that remain corrupt. */
+    int corruptShards(ServerAddress server) throws StepFailedException {
+        ScrubEcVolumeRequest request = ScrubEcVolumeRequest.newBuilder()
+                .addVolumeIds(id.bits())
+                .setMode(VolumeScrubMode.CHECKSUM)
+                .build();
+        int bits = 0;
+        for (EcShardInfo shard : callLong(
+                        "verify the shards of volume " + id, server, stub -> stub.scrubEcVolume(request))
+                .getBrokenShardInfosList()) bits |= 1 << shard.getShardId();
+        return bits;
+    }
+
     void deleteReplica(ServerAddress server) throws StepFailedException {
         context.requireLock();
         servers()

@@ -72,20 +72,20 @@ public final class ShardBalancing {
         new ShardMoves(context, calls).apply(steps.moves());
     }
 
-    /** Verifies with the other servers that they have the shards, because the master's view may be stale. */
+    /** Verifies with the other servers that they have intact shards. The master's view may also be stale. */
     private static void requireElsewhere(EcCalls calls, ShardBalance.Steps steps, ServerAddress server, int shards)
             throws StepFailedException {
         int found = 0;
         for (ServerAddress other : steps.volume().shards().keySet()) {
             int retained = steps.volume().on(other) & ~steps.surplus().getOrDefault(other, 0);
             if (other.equals(server) || (retained & shards) == 0) continue;
-            found |= calls.mounted(other) & retained;
+            found |= calls.mounted(other) & retained & ~calls.corruptShards(other);
             // Copy the deletion journal first, since this server may have deletions that the others missed.
             calls.copyJournal(server, other);
         }
         if ((found & shards) != shards) {
             throw new StepFailedException("not deleting shards of volume " + calls.id() + " from " + server
-                    + ": some of them exist on no other server");
+                    + ": some of them are missing or corrupt on all other servers");
         }
     }
 }

@@ -61,10 +61,12 @@ public final class VolumeDecoding {
                     volume.collection(),
                     volume.shards().keySet(),
                     plain.getFirst().address());
-            for (ServerAddress holder : volume.shards().keySet()) {
-                check.requireAllInReplica(
-                        id, volume.collection(), plain.getFirst().address(), holder);
-            }
+            check.requireAllInReplica(
+                    id,
+                    volume.collection(),
+                    plain.getFirst().address(),
+                    volume.shards().keySet());
+            check.requireIntactReplica(id, plain.getFirst().address());
         }
         ClusterView withDecoded =
                 context.await("the decoded volume " + id, now -> now.plain().containsKey(id));

@@ -70,10 +70,13 @@ public final class VolumeEncoding {
         }
         if (!ratio.equals(ShardRatio.DEFAULT)) requireCustomRatioSupport();
         if (old != null) {
-            for (ServerAddress holder : old.shards().keySet()) {
-                check.requireAllInReplica(
-                        id, calls.collection(), replicas.getFirst().address(), holder);
-            }
+            // Scrub first, because that takes a while and the shards still accept deletions.
+            check.requireIntactReplica(id, replicas.getFirst().address());
+            check.requireAllInReplica(
+                    id,
+                    calls.collection(),
+                    replicas.getFirst().address(),
+                    old.shards().keySet());
         }
         EncodingPlan plan = EncodingPlan.of(cluster, id, ratio);
         boolean encoded = false;

@@ -7,6 +7,7 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.step.ReplicaDifferences.Row;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.storage.index.IndexEntry;
+import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.wire.kelp.RecordChange;
 import dev.kelpfs.wire.kelp.VolumesGrpc;
 import dev.kelpfs.wire.volume.BatchDeleteRequest;
@@ -43,6 +44,17 @@ record RecordChanges(
         ByteString record = servers.invoke(
                         "send file " + name(row), first, VolumeServers.FILE_TIMEOUT, stub -> stub.readNeedleBlob(read))
                 .getNeedleBlob();
+        // After a vacuum, or if the index row is corrupt, another file of the same length may be stored at this offset.
+        if (record.size() < NeedleHeader.BYTES
+                || NeedleHeader.decode(
+                                        record.substring(0, NeedleHeader.BYTES)
+                                                .asReadOnlyByteBuffer()
+                                                .slice(),
+                                        0)
+                                .key()
+                                .bits()
+                        != row.keyBits())
+            throw new StepFailedException(first + " sent another record instead of file " + name(row));
         RecordChange change = change(row, secondRevision, row.second())
                 .setRecord(record)
                 .setBodyBytes(bodyBytes)

@@ -108,21 +108,35 @@ public final class ShardedVolumeCheck {
     }
 
     /**
-     * Verifies that the shards can be deleted and regenerated from a regular replica. The replica must have every file
-     * in the shards, and no file that was deleted from them.
+     * Verifies that the shards can be deleted and regenerated from a regular replica. The replica must have
+     * every file in the shards, and no file that was deleted from them.
      *
      * @throws StepFailedException with the reason if the shards must be kept
      */
-    public void requireAllInReplica(VolumeId id, CollectionName collection, ServerAddress plain, ServerAddress holder)
+    public void requireAllInReplica(
+            VolumeId id, CollectionName collection, ServerAddress plain, Collection<ServerAddress> holders)
             throws StepFailedException {
-        VolumeName volume = new VolumeName(collection, id);
+        for (ServerAddress holder : holders) requireAllInReplica(new VolumeName(collection, id), plain, holder);
+    }
+
+    /**
+     * Scrubs a regular replica before the shards are deleted.
+     *
+     * @throws StepFailedException if it has corrupt files, which the shards may have intact
+     */
+    public void requireIntactReplica(VolumeId id, ServerAddress plain) throws StepFailedException {
+        new ReplicaScrubs(servers, id).requireIntact(plain);
+    }
+
+    private void requireAllInReplica(VolumeName volume, ServerAddress plain, ServerAddress holder)
+            throws StepFailedException {
         collisions.requireNoneWithShards(volume, plain, List.of(holder));
         compare(volume, plain, holder, false);
         try (RemoteIndex replica = RemoteIndex.fetch(servers, volume.id(), plain, random)) {
             for (long key : RemoteIndex.deletedInShards(servers, volume, holder)) {
                 if (!IndexEntry.isLive(replica.entries().find(key))) continue;
                 throw new StepFailedException("the replica on " + plain + " is stale: it still has key "
-                        + new NeedleKey(key) + ", which was deleted from the shards of volume " + id);
+                        + new NeedleKey(key) + ", which was deleted from the shards of volume " + volume.id());
             }
         }
     }

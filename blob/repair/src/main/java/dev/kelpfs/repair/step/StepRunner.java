@@ -254,17 +254,25 @@ public final class StepRunner {
                 volume,
                 step.volume().servers().stream().map(StorageServer::address).toList(),
                 true);
-        for (VolumeReplica kept : step.kept()) {
-            ServerAddress other = kept.server().address();
+        List<ServerAddress> kept =
+                step.kept().stream().map(replica -> replica.server().address()).toList();
+        merge(volume, surplus, kept);
+        new ReplicaScrubs(servers, volume).requireDispensable(surplus, kept);
+        // The scrub takes a while, and the surplus replica still accepts writes.
+        merge(volume, surplus, kept);
+        requireLock(mayContinue, volume, surplus);
+        delete(volume, surplus);
+        return "removed volume " + volume + " from " + surplus + "; "
+                + step.kept().size() + " replicas remain";
+    }
+
+    private void merge(VolumeId volume, ServerAddress surplus, List<ServerAddress> kept) throws StepFailedException {
+        for (ServerAddress other : kept) {
             if (VolumeDigest.areEqual(digests.ofReplicas(volume, List.of(surplus, other)))) continue;
             // After a crash, the surplus replica may hold a file that never reached the other replicas.
             reconciler.copyMissingFiles(volume, surplus, other);
             compare(volume, surplus, other);
         }
-        requireLock(mayContinue, volume, surplus);
-        delete(volume, surplus);
-        return "removed volume " + volume + " from " + surplus + "; "
-                + step.kept().size() + " replicas remain";
     }
 
     private static void requireLock(BooleanSupplier mayContinue, VolumeId volume, ServerAddress server)

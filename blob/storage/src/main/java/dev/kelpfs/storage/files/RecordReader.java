@@ -45,8 +45,13 @@ public final class RecordReader {
             throw new CorruptRecordException(
                     path, offset, "metadata length of " + metadataBytes + " bytes exceeds the maximum");
         }
-        ByteBuffer rest = ByteBuffer.allocate(metadataBytes + version.tailBytes());
-        readFully(file, path, rest, offset + headBytes + dataBytes, offset);
+        ByteBuffer rest = readPadded(
+                file,
+                path,
+                offset + headBytes + dataBytes,
+                metadataBytes + version.tailBytes(),
+                version.paddingBytes(bodyBytes),
+                offset);
         return NeedleRecord.parseMetadata(head, rest, version, keyBits, bodyBytes, path, offset);
     }
 
@@ -60,8 +65,8 @@ public final class RecordReader {
             throws IOException {
         long recordBytes = version.recordBytes(bodyBytes);
         if (recordBytes <= BUFFER_BYTES) {
-            ByteBuffer record = ByteBuffer.allocate((int) recordBytes - version.paddingBytes(bodyBytes));
-            readFully(file, path, record, offset, offset);
+            int paddingBytes = version.paddingBytes(bodyBytes);
+            ByteBuffer record = readPadded(file, path, offset, (int) recordBytes - paddingBytes, paddingBytes, offset);
             return NeedleRecord.parse(record, version, keyBits, bodyBytes, path, offset)
                     .metadata();
         }
@@ -107,9 +112,9 @@ public final class RecordReader {
         if (!plausible)
             throw new CorruptRecordException(
                     path, offset, "no record with a body of " + bodyBytes + " bytes starts at this offset");
-        ByteBuffer record = ByteBuffer.allocate((int) bytes).limit((int) available);
-        readFully(file, path, record, offset, offset);
-        return RawRecord.of(record.clear(), version, bodyBytes, path, offset);
+        int paddingBytes = version.paddingBytes(bodyBytes);
+        ByteBuffer record = readPadded(file, path, offset, (int) bytes - paddingBytes, paddingBytes, offset);
+        return RawRecord.of(record, version, bodyBytes, path, offset);
     }
 
     /**
@@ -134,6 +139,19 @@ public final class RecordReader {
         readFully(file, path, header, offset, offset);
         int inRecord = NeedleHeader.bodyBytes(header, 0);
         return isPossibleLength(version, inRow, inRecord) ? inRecord : inRow;
+    }
+
+    /** Reads the end of a record. If the file ends inside the padding, all of the padding reads as zeros. */
+    private static ByteBuffer readPadded(
+            DiskFile file, Path path, long from, int bytes, int paddingBytes, long recordOffset) throws IOException {
+        ByteBuffer target = ByteBuffer.allocate(bytes + paddingBytes);
+        try {
+            readFully(file, path, target, from, recordOffset);
+        } catch (CorruptRecordException e) {
+            if (target.position() < bytes) throw e;
+            target.put(bytes, new byte[paddingBytes]);
+        }
+        return target.clear();
     }
 
     /** Fills the buffer, leaving its position at the limit. */

@@ -38,17 +38,24 @@ public final class NeedleMetadata {
         long lastModifiedEpochSeconds;
         Ttl ttl = Ttl.NONE;
         int checksum;
+        int metadataChecksum;
         long appendEpochNanos;
 
-        Fields withChecksum(int plain) {
+        Fields copy() {
             try {
-                Fields copy = (Fields) clone();
-                copy.checksum = plain;
-                return copy;
+                return (Fields) clone();
             } catch (CloneNotSupportedException e) {
                 throw new IllegalStateException(e);
             }
         }
+    }
+
+    /** Returns the metadata of a record of which only the key and the cookie are known. */
+    public static NeedleMetadata of(NeedleHeader header) {
+        Fields fields = new Fields();
+        fields.key = header.key().bits();
+        fields.cookie = header.cookie().bits();
+        return new NeedleMetadata(ByteBuffer.allocate(0), fields);
     }
 
     public NeedleKey key() {
@@ -118,7 +125,22 @@ public final class NeedleMetadata {
 
     /** Returns a copy with the given plain checksum, replacing a stored value that may be in the legacy form. */
     public NeedleMetadata withChecksum(int plain) {
-        return new NeedleMetadata(buffer, fields.withChecksum(plain));
+        Fields copy = fields.copy();
+        copy.checksum = plain;
+        return new NeedleMetadata(buffer, copy);
+    }
+
+    /** Returns a copy with the two flags that determine how the data is interpreted. */
+    public NeedleMetadata withContentFlags(boolean compressed, boolean manifest) {
+        Fields copy = fields.copy();
+        copy.flags &= ~(NeedleFlags.COMPRESSED | NeedleFlags.MANIFEST);
+        copy.flags |= (compressed ? NeedleFlags.COMPRESSED : 0) | (manifest ? NeedleFlags.MANIFEST : 0);
+        return new NeedleMetadata(buffer, copy);
+    }
+
+    /** Returns the {@link MetadataChecksum} of the fields as they were read, whether or not the record stores it. */
+    int metadataChecksum() {
+        return fields.metadataChecksum;
     }
 
     /** Returns the unquoted ETag. */

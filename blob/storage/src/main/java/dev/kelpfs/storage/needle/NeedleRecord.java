@@ -14,6 +14,7 @@ import java.nio.file.Path;
  *       data length u32, data, flags u8,
  *       [name length u8, name] [mime length u8, mime] [last modified 5 bytes] [ttl 2] [pairs length u16, pairs]
  *   tail: checksum u32, [append time in nanoseconds u64: version 3], padding of 1 to 8 bytes to a multiple of 8
+ *   padding, version 3: optionally a checksum of the cookie and metadata
  * </pre>
  */
 public final class NeedleRecord {
@@ -31,8 +32,8 @@ public final class NeedleRecord {
     }
 
     /**
-     * Parses the record at position 0 of the buffer and verifies its header, lengths and checksum. The buffer must be
-     * big-endian and hold at least the header, body and tail.
+     * Parses the record at position 0 of the buffer and verifies its header, lengths and checksums. The buffer must be
+     * big-endian and hold at least the header, body and tail. Any further bytes must be the padding.
      *
      * @param keyBits the expected key, from the index
      * @param bodyBytes the expected body length, from the index
@@ -60,6 +61,7 @@ public final class NeedleRecord {
             throw parser.corruption("checksum of key " + Long.toHexString(keyBits) + " is "
                     + NeedleChecksum.etag(fields.checksum) + ", expected " + NeedleChecksum.etag(plain));
         }
+        parser.verifyMetadata(dataAt + fields.dataBytes, tailAt, bodyBytes);
         fields.checksum = plain;
         return new NeedleRecord(buffer, dataAt, new NeedleMetadata(buffer, fields));
     }
@@ -68,7 +70,7 @@ public final class NeedleRecord {
      * Parses everything except the data of a large record. The data is not verified.
      *
      * @param head the first {@link #DATA_AT} bytes of the record
-     * @param rest the bytes after the data, from the flags to the end of the tail
+     * @param rest the bytes after the data, from the flags to the end of the padding
      * @throws CorruptRecordException if the header or lengths do not match
      */
     public static NeedleMetadata parseMetadata(
@@ -90,6 +92,7 @@ public final class NeedleRecord {
             throw restParser.corruption("unexpected end of file inside the record");
         if (version.hasMetadata()) restParser.metadata(0, metadataBytes);
         restParser.tail(metadataBytes);
+        restParser.verifyMetadata(0, metadataBytes, bodyBytes);
         return new NeedleMetadata(rest, fields);
     }
 

@@ -49,8 +49,10 @@ public final class RecordEncoder {
         if (version.hasMetadata()) out.putInt(draft.dataBytes());
         int split = out.position();
         if (version.hasMetadata()) draft.putMetadata(out);
+        int metadataChecksum =
+                MetadataChecksum.of(cookie.bits(), draft.dataBytes(), out, split, out.position() - split);
         tail(out, draft.checksum(), appendEpochNanos);
-        padding(out, bodyBytes);
+        padding(out, bodyBytes, metadataChecksum);
         return pieces(draft.data(), out.slice(0, split), out.slice(split, out.position() - split));
     }
 
@@ -69,7 +71,7 @@ public final class RecordEncoder {
         ByteBuffer out = buffer(NeedleHeader.BYTES + version.tailBytes() + RecordVersion.UNIT_BYTES);
         header(out, keyBits, cookie, bodyBytes);
         tail(out, record.metadata().checksum(), appendEpochNanos);
-        padding(out, bodyBytes);
+        padding(out, bodyBytes, record.metadata().metadataChecksum());
         int split = NeedleHeader.BYTES;
         return new ByteBuffer[] {out.slice(0, split), record.body(), out.slice(split, out.position() - split)};
     }
@@ -93,15 +95,15 @@ public final class RecordEncoder {
      * Encodes the bytes after a live record's body: checksum, timestamp and padding. Used when copying a record whose
      * header and body are unchanged.
      *
-     * @param checksum the plain (non-legacy) checksum; 0 if there is no body
+     * @param record the record's metadata, with the plain (non-legacy) checksum
      */
-    public ByteBuffer encodeTail(int bodyBytes, int checksum, long appendEpochNanos) {
+    public ByteBuffer encodeTail(int bodyBytes, NeedleMetadata record) {
         ByteBuffer out = buffer(version.tailBytes() + RecordVersion.UNIT_BYTES);
-        tail(out, checksum, appendEpochNanos);
+        tail(out, bodyBytes == 0 ? 0 : record.checksum(), record.appendEpochNanos());
         if (bodyBytes == 0) {
             out.putInt(LIVE_EMPTY_MARK);
         } else {
-            padding(out, bodyBytes);
+            padding(out, bodyBytes, record.metadataChecksum());
         }
         return out.flip();
     }
@@ -126,11 +128,11 @@ public final class RecordEncoder {
         if (version.hasTimestamp()) out.putLong(appendEpochNanos);
     }
 
-    // SeaweedFS pads version 3 with the body length and zeros; match it to keep the files identical.
-    private void padding(ByteBuffer out, int bodyBytes) {
-        long filler = version == RecordVersion.V3 ? (long) bodyBytes << 32 : 0;
+    // In versions 1 and 2, SeaweedFS pads with arbitrary bytes, which could not be told from a checksum.
+    private void padding(ByteBuffer out, int bodyBytes, int metadataChecksum) {
         int bytes = version.paddingBytes(bodyBytes);
-        for (int i = 0; i < bytes; i++) out.put((byte) (filler >>> (56 - 8 * i)));
+        if (version == RecordVersion.V3) MetadataChecksum.put(out, metadataChecksum, bytes);
+        else out.put(new byte[bytes]);
     }
 
     private static ByteBuffer[] pieces(List<ByteBuffer> data, ByteBuffer prefix, ByteBuffer suffix) {

@@ -108,6 +108,15 @@ final class RecordParser {
         if (version.hasTimestamp()) fields.appendEpochNanos = buffer.getLong(at + Integer.BYTES);
     }
 
+    /** Verifies the metadata between {@code from} and the tail, if the padding holds its checksum. */
+    void verifyMetadata(int from, int tailAt, int bodyBytes) throws CorruptRecordException {
+        if (version != RecordVersion.V3) return;
+        fields.metadataChecksum = MetadataChecksum.of(fields.cookie, fields.dataBytes, buffer, from, tailAt - from);
+        if (MetadataChecksum.contradicts(
+                buffer, tailAt + version.tailBytes(), fields.metadataChecksum, version.paddingBytes(bodyBytes)))
+            throw corruption("metadata of key " + Long.toHexString(fields.key) + " fails its checksum");
+    }
+
     CorruptRecordException corruption(String problem) {
         return new CorruptRecordException(file, offset, problem);
     }

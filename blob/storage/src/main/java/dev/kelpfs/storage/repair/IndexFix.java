@@ -96,7 +96,7 @@ public final class IndexFix {
         try (ReadOnlyDat dat = ReadOnlyDat.open(disk, files);
                 NeedleIndex index = new NeedleIndex(random.nextLong())) {
             RebuildReport report = IndexRebuild.stage(
-                    disk, files, dat.file(), dat.version(), dat.superblock().firstRecordAt(), observer);
+                    disk, files, dat.file(), dat.version(), dat.superblock().firstRecordAt(), Long.MAX_VALUE, observer);
             VolumeCounters counters = new VolumeCounters();
             try (DiskFile staged = disk.open(files.stagedIdx(), Open.READ_WRITE)) {
                 new IndexReplay(index, counters, dat.version(), dat.file().size())

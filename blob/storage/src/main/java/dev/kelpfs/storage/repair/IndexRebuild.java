@@ -40,6 +40,12 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     private final NeedleIndex knownBodiless;
 
     private final boolean fromScratch;
+
+    /** The offset from which incomplete records are the start of a torn tail, rather than corruption. */
+    private final long unsyncedFrom;
+
+    private boolean isInTornTail;
+
     private final Map<Long, Long> markerless = new LinkedHashMap<>();
     private final List<PreviousIndex.Gap> gaps = new ArrayList<>();
     private long written;
@@ -48,7 +54,13 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     private long reportedAt;
 
     private IndexRebuild(
-            DiskFile out, RecordVersion version, long datBytes, boolean fromScratch, ScanObserver observer) {
+            DiskFile out,
+            RecordVersion version,
+            long datBytes,
+            boolean fromScratch,
+            long unsyncedFrom,
+            ScanObserver observer) {
+        this.unsyncedFrom = unsyncedFrom;
         this.fromScratch = fromScratch;
         this.out = out;
         this.version = version;
@@ -60,11 +72,14 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     /**
      * Rebuilds the index file and durably installs it.
      *
+     * @param unsyncedFrom the offset of the first record that may not have been synced before a crash, or {@link
+     *     Long#MAX_VALUE}. The index ends before the first incomplete record after it
      * @return a description of the corruption found, or empty if there is none
      */
     public static Optional<String> run(
-            Disk disk, VolumeFiles files, DiskFile dat, RecordVersion version, long firstRecordAt) throws IOException {
-        RebuildReport report = stage(disk, files, dat, version, firstRecordAt, _ -> {});
+            Disk disk, VolumeFiles files, DiskFile dat, RecordVersion version, long firstRecordAt, long unsyncedFrom)
+            throws IOException {
+        RebuildReport report = stage(disk, files, dat, version, firstRecordAt, unsyncedFrom, _ -> {});
         install(disk, files);
         return report.firstCorruption();
     }
@@ -80,6 +95,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
             DiskFile dat,
             RecordVersion version,
             long firstRecordAt,
+            long unsyncedFrom,
             ScanObserver observer)
             throws IOException {
         Path staged = files.stagedIdx();
@@ -88,7 +104,8 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
         // acknowledged.
         boolean known = disk.exists(files.idx());
         try (DiskFile out = disk.open(staged, Open.CREATE_NEW);
-                IndexRebuild rebuild = new IndexRebuild(out, version, dat.size(), !known, observer)) {
+                IndexRebuild rebuild = new IndexRebuild(
+                        out, version, dat.size(), !known, known ? unsyncedFrom : Long.MAX_VALUE, observer)) {
             if (known) rebuild.readOldRows(disk, files.idx());
             new RecordWalk(dat, files.dat(), version, rebuild.datBytes, rebuild::isIndexedBodiless)
                     .walk(firstRecordAt, 0, true, rebuild);
@@ -154,6 +171,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
 
     @Override
     public void record(RecordWalk.Found found) throws IOException {
+        if (isInTornTail) return;
         long offset = found.offset();
         reportProgress(offset);
         boolean ambiguous = found.kind() == RecordWalk.Kind.DELETION_OR_EMPTY;
@@ -185,6 +203,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
     // Index the corrupt record so that reads fail. Otherwise, older content for the key would reappear.
     @Override
     public void corrupt(RecordWalk.Found found) throws IOException {
+        if (reachesTornTail(found.offset())) return;
         boolean tornTail = found.end(version) >= datBytes && found.offset() > lastKnownOffset;
         if (tornTail) {
             report.tornTail(datBytes - found.offset());
@@ -197,6 +216,7 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
 
     @Override
     public void gap(long from, long to) {
+        if (reachesTornTail(from)) return;
         // A gap at the end of the file is a torn tail, which is truncated later.
         if (to >= datBytes) {
             report.tornTail(to - from);
@@ -204,6 +224,11 @@ public final class IndexRebuild implements RecordWalk.Visitor, AutoCloseable {
         }
         report.countCorruption("no valid record between offsets " + from + " and " + to);
         if (gaps.size() < KeyMismatch.MAX_EXAMINED) gaps.add(new PreviousIndex.Gap(from, to));
+    }
+
+    private boolean reachesTornTail(long incompleteAt) {
+        isInTornTail |= incompleteAt >= unsyncedFrom && incompleteAt > lastKnownOffset;
+        return isInTornTail;
     }
 
     private void reportProgress(long offset) {

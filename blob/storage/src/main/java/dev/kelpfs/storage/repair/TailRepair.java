@@ -39,6 +39,7 @@ public final class TailRepair implements RecordWalk.Visitor {
     private final IndexReplay rows;
     private long added;
     private long validEnd;
+    private int validBodyBytes;
     private @Nullable Path savedTo;
 
     /**
@@ -64,13 +65,13 @@ public final class TailRepair implements RecordWalk.Visitor {
      */
     public long run(long from, long size, long lastEpochNanos) throws IOException {
         if (size < from) {
-            pad(size, from);
+            pad(size, from, IndexEntry.bodyBytes(rows.lastEntry()));
             return from;
         }
         if (size == from) return from;
         validEnd = from;
         new RecordWalk(dat, files.dat(), version, size, _ -> false).walk(from, lastEpochNanos, false, this);
-        if (size < validEnd) pad(size, validEnd);
+        if (size < validEnd) pad(size, validEnd, validBodyBytes);
         if (size > validEnd) truncate(validEnd, size);
         if (added > 0) {
             writeRows();
@@ -103,6 +104,7 @@ public final class TailRepair implements RecordWalk.Visitor {
                         }));
         added++;
         validEnd = found.end(version);
+        validBodyBytes = found.bodyBytes();
     }
 
     @Override
@@ -115,11 +117,13 @@ public final class TailRepair implements RecordWalk.Visitor {
         // Handled the same way as a corrupt record.
     }
 
-    // The last record may have lost some of its padding, whose content is irrelevant.
-    private void pad(long size, long end) throws IOException {
+    // The last record may have lost some of its padding. Clear all of it, because part of a metadata checksum would
+    // fail.
+    private void pad(long size, long end, int bodyBytes) throws IOException {
         if (end - size > RecordVersion.UNIT_BYTES)
             throw new IllegalStateException("more than just padding is missing at offset " + size);
-        dat.write(ByteBuffer.allocate((int) (end - size)), size);
+        long from = bodyBytes > 0 ? end - version.paddingBytes(bodyBytes) : size;
+        dat.write(ByteBuffer.allocate((int) (end - from)), from);
     }
 
     private void truncate(long from, long to) throws IOException {

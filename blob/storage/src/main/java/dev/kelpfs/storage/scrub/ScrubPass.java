@@ -18,7 +18,6 @@ import java.util.List;
 /** A single check of one volume's files. Single use; not thread-safe. */
 final class ScrubPass {
     private static final int MAX_DETAILS = 100;
-    private static final int MAX_KEYS = 10_000;
 
     private final PinnedFiles files;
     private final RecordVersion version;
@@ -126,7 +125,8 @@ final class ScrubPass {
             return true;
         } catch (CorruptRecordException | DeviceErrorException e) {
             boolean dead = IndexEntry.bodyBytes(entry) >= 0 && !files.isLive(keyBits, entry);
-            if (IndexEntry.isLive(entry) && !dead && corruptKeys.size() < MAX_KEYS) corruptKeys.add(keyBits);
+            if (IndexEntry.isLive(entry) && !dead && corruptKeys.size() < ScrubResult.MAX_KEYS)
+                corruptKeys.add(keyBits);
             problem(e.getMessage()
                     + (dead
                             ? "; harmless, because the file was deleted or overwritten and the next vacuum will drop it"

@@ -4,6 +4,9 @@ import java.util.List;
 
 /** The result of a scrub. */
 public sealed interface ScrubResult {
+    /** Maximum number of corrupt keys that one scrub reports. */
+    int MAX_KEYS = 10_000;
+
     /**
      * The volume was checked.
      *

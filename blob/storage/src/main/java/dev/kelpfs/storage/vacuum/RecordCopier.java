@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies individual records from the old data file to the new one. The header, body and timestamp are copied verbatim,
- * the checksum is verified and written in plain form, and the padding is regenerated. Not thread-safe.
+ * the checksum is verified and written in plain form, and the padding is regenerated with a metadata checksum. Not thread-safe.
  */
 final class RecordCopier {
     private final RecordSource source;
@@ -77,7 +77,7 @@ final class RecordCopier {
                 .metadata();
         if (!filter.accepts(record)) return false;
         target.write(bytes.slice(0, NeedleHeader.BYTES + bodyBytes));
-        target.write(encoder.encodeTail(bodyBytes, bodyBytes == 0 ? 0 : record.checksum(), record.appendEpochNanos()));
+        target.write(encoder.encodeTail(bodyBytes, record));
         return true;
     }
 
@@ -101,7 +101,7 @@ final class RecordCopier {
                         "checksum of key " + Long.toHexString(keyBits) + " is " + record.etag() + ", expected "
                                 + NeedleChecksum.etag(plain));
             }
-            target.write(encoder.encodeTail(bodyBytes, plain, record.appendEpochNanos()));
+            target.write(encoder.encodeTail(bodyBytes, record.withChecksum(plain)));
             return true;
         } catch (CorruptRecordException e) {
             target.dropRecord();

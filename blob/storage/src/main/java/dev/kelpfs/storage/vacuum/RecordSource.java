@@ -57,14 +57,17 @@ final class RecordSource {
     }
 
     /**
-     * Returns a small record's bytes without padding, valid until the next call.
+     * Returns a small record's bytes, valid until the next call. The padding may be truncated.
      *
      * @throws CorruptRecordException if the file ends inside the record
      */
     ByteBuffer record(long offset, int bodyBytes) throws IOException {
-        int bytes = (int) version.recordBytes(bodyBytes) - version.paddingBytes(bodyBytes);
+        int bytes = (int) version.recordBytes(bodyBytes);
         if (offset < windowStart || offset + bytes > windowEnd) load(offset, bytes);
-        return window.slice((int) (offset - windowStart), bytes);
+        int available = (int) Math.min(bytes, windowEnd - offset);
+        if (available < bytes - version.paddingBytes(bodyBytes))
+            throw new CorruptRecordException(path, offset, "unexpected end of file inside the record");
+        return window.slice((int) (offset - windowStart), available);
     }
 
     /** Returns a scratch buffer for copying a large record, invalidating the last result of {@link #record}. */
@@ -85,7 +88,5 @@ final class RecordSource {
         }
         windowEnd = offset + window.position();
         window.clear();
-        if (windowEnd < offset + bytes)
-            throw new CorruptRecordException(path, offset, "unexpected end of file inside the record");
     }
 }

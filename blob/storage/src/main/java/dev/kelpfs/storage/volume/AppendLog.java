@@ -45,6 +45,11 @@ final class AppendLog {
         return idxEnd;
     }
 
+    /** Returns what a sync that starts now makes durable. May be called from any thread. */
+    SyncPoints.Point syncPoint() {
+        return new SyncPoints.Point(generation.revision, idxEnd / IndexRow.BYTES, datEnd);
+    }
+
     /** Returns the next record's timestamp, which is later than all previous ones even if the clock moves backwards. */
     long nextEpochNanos(long nowEpochNanos) {
         return Math.max(nowEpochNanos, lastEpochNanos + 1);

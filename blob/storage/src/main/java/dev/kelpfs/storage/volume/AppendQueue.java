@@ -49,14 +49,7 @@ final class AppendQueue {
      */
     <T> Optional<T> call(DiskWork<T> work) throws IOException {
         Task<T> task = new Task<>(work, new CompletableFuture<>());
-        boolean first;
-        synchronized (this) {
-            if (waiting.size() >= CAPACITY) return Optional.empty();
-            waiting.add(task);
-            first = !draining;
-            draining = true;
-        }
-        if (first) schedule();
+        if (!add(task, this::schedule)) return Optional.empty();
         try {
             return Optional.of(task.result.join());
         } catch (CompletionException e) {
@@ -65,6 +58,28 @@ final class AppendQueue {
             if (e.getCause() instanceof Error cause) throw cause;
             throw e;
         }
+    }
+
+    /**
+     * Like {@link #call}, but never blocks.
+     *
+     * @return completed on a disk thread; empty if the queue is full
+     */
+    <T> Optional<CompletableFuture<T>> submit(DiskWork<T> work) {
+        Task<T> task = new Task<>(work, new CompletableFuture<>());
+        return add(task, this::scheduleWithoutBlocking) ? Optional.of(task.result) : Optional.empty();
+    }
+
+    private boolean add(Task<?> task, Runnable startDraining) {
+        boolean first;
+        synchronized (this) {
+            if (waiting.size() >= CAPACITY) return false;
+            waiting.add(task);
+            first = !draining;
+            draining = true;
+        }
+        if (first) startDraining.run();
+        return true;
     }
 
     /** Returns whether the queue is being drained, in which case new appends should be queued to preserve order. */
@@ -101,6 +116,15 @@ final class AppendQueue {
             diskThreads.execute(this::drain);
         } catch (RejectedExecutionException e) {
             drain();
+        }
+    }
+
+    // At most one such thread exists per volume.
+    private void scheduleWithoutBlocking() {
+        try {
+            diskThreads.execute(this::drain);
+        } catch (RejectedExecutionException e) {
+            Thread.ofPlatform().name("kelp-append").daemon().start(this::drain);
         }
     }
 }

@@ -138,7 +138,9 @@ public final class FoundNeedle implements AutoCloseable {
         int valid = recorded == bodyBytes || !RecordReader.isPossibleLength(file.version(), bodyBytes, recorded)
                 ? bodyBytes
                 : recorded;
-        NeedleRecord record = NeedleRecord.parse(complete, file.version(), keyBits, valid, file.path(), offset);
+        // Without its padding, the record is followed by whatever the buffer held before.
+        ByteBuffer bytes = complete.position() < recordBytes() ? complete.slice(0, complete.position()) : complete;
+        NeedleRecord record = NeedleRecord.parse(bytes, file.version(), keyBits, valid, file.path(), offset);
         bodyBytes = valid;
         return record;
     }
@@ -162,6 +164,24 @@ public final class FoundNeedle implements AutoCloseable {
     public NeedleMetadata readMetadata() throws IOException {
         if (isEmpty()) return readRecord().metadata();
         return device.guarded(() -> checked(RecordReader::metadata));
+    }
+
+    /**
+     * Like {@link #readMetadata}, but returns only the key and the cookie if the rest is corrupt, so that the file can
+     * still be deleted.
+     *
+     * @throws CorruptRecordException if the header is corrupt
+     */
+    public NeedleMetadata readMetadataToDelete() throws IOException {
+        try {
+            return readMetadata();
+        } catch (CorruptRecordException e) {
+            ByteBuffer bytes = ByteBuffer.allocate(NeedleHeader.BYTES);
+            RecordReader.readFully(file.data(), file.path(), bytes, offset, offset);
+            NeedleHeader header = NeedleHeader.decode(bytes, 0);
+            if (header.key().bits() != keyBits || header.bodyBytes() != bodyBytes) throw e;
+            return NeedleMetadata.of(header);
+        }
     }
 
     /**

@@ -3,7 +3,6 @@ package dev.kelpfs.storage.volume;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.BatchWindow;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.disk.DiskFile;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -25,7 +24,13 @@ final class GroupSync {
     private static final double DELAY_RATIO = 0.5;
     private static final Duration MAX_DELAY = Duration.ofMillis(10);
 
-    private final DiskFile dat;
+    /** Makes everything written so far durable. */
+    @FunctionalInterface
+    interface Target {
+        void sync() throws IOException;
+    }
+
+    private final Target dat;
     private final Executor diskThreads;
     private final BatchWindow window;
     private final ReentrantLock lock = new ReentrantLock();
@@ -46,7 +51,7 @@ final class GroupSync {
     @GuardedBy("lock")
     private @Nullable IOException failure;
 
-    GroupSync(DiskFile dat, Executor diskThreads, Ticker ticker) {
+    GroupSync(Target dat, Executor diskThreads, Ticker ticker) {
         this(dat, diskThreads, ticker, MAX_DELAY);
     }
 
@@ -55,7 +60,7 @@ final class GroupSync {
      *
      * @param maxDelay upper bound on the sync delay, regardless of how long the last sync took
      */
-    GroupSync(DiskFile dat, Executor diskThreads, Ticker ticker, Duration maxDelay) {
+    GroupSync(Target dat, Executor diskThreads, Ticker ticker, Duration maxDelay) {
         this.dat = dat;
         this.diskThreads = diskThreads;
         this.window = new BatchWindow(ticker, DELAY_RATIO, maxDelay);

@@ -40,4 +40,12 @@ public enum ReadOnlyCause {
     public boolean deletesAllowed() {
         return deletesAllowed;
     }
+
+    /**
+     * Returns whether a corrupt record may still be replaced. That appends a record but leaves the content as it was, so
+     * only causes that make appending unsafe prevent it.
+     */
+    public boolean repairsAllowed() {
+        return this == MARKED || this == MARKED_CAN_DELETE || this == CORRUPT || this == DISK_LOW;
+    }
 }

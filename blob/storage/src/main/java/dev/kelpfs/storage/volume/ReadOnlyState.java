@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The set of reasons why a volume is read-only, which is empty for a writable volume. Immutable.
@@ -48,8 +49,13 @@ public record ReadOnlyState(Map<ReadOnlyCause, String> reasons) {
 
     /** Returns why deletions are rejected, or empty if they are allowed. */
     public Optional<String> deleteRejection() {
+        return rejection(ReadOnlyCause::deletesAllowed);
+    }
+
+    /** Returns the first reason whose cause does not allow an operation. */
+    Optional<String> rejection(Predicate<ReadOnlyCause> allows) {
         return reasons.entrySet().stream()
-                .filter(reason -> !reason.getKey().deletesAllowed())
+                .filter(reason -> !allows.test(reason.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
     }

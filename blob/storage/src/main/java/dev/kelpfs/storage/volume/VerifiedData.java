@@ -44,7 +44,7 @@ public final class VerifiedData {
         this.verified = checksums != null;
     }
 
-    /** Returns the record's metadata, which no checksum covers. */
+    /** Returns the record's metadata. */
     public NeedleMetadata metadata() {
         return metadata;
     }

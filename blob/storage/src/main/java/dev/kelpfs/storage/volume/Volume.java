@@ -20,6 +20,7 @@ import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,10 @@ public final class Volume {
 
     private final ReplicaPlacement placement;
     private final ReadOnlyMarks marks;
+    private final SyncPoints.Mark syncPoint;
+
+    /** False if the index and the data file disagree on where the last record ends, so that nothing can be appended. */
+    private final boolean hasKnownEnd;
 
     Volume(
             VolumeContext context,
@@ -63,7 +68,8 @@ public final class Volume {
             ReplicaPlacement placement,
             VolumeInfo info,
             VolumeWriter writer,
-            ReadOnlyState readOnly) {
+            ReadOnlyState readOnly,
+            boolean hasKnownEnd) {
         this.context = context;
         this.files = files;
         this.version = generation.version;
@@ -74,7 +80,18 @@ public final class Volume {
         this.marks = new ReadOnlyMarks(context, files.vif(), ttl, health, info);
         this.current = generation;
         this.queue = new AppendQueue(writeLock, context.diskThreads());
-        this.groupSync = new GroupSync(generation.dat, context.diskThreads(), context.ticker());
+        this.hasKnownEnd = hasKnownEnd;
+        this.syncPoint = context.syncPoints().track(files, writer.log().syncPoint());
+        this.groupSync = newGroupSync(writer.log());
+    }
+
+    private GroupSync newGroupSync(AppendLog log) {
+        GroupSync.Target data = () -> {
+            SyncPoints.Point point = log.syncPoint();
+            log.generation.dat.sync();
+            syncPoint.advance(point);
+        };
+        return new GroupSync(data, context.diskThreads(), context.ticker());
     }
 
     public VolumeId id() {
@@ -236,6 +253,16 @@ public final class Volume {
     }
 
     /**
+     * Appends on a disk thread, without waiting and without syncing. Must not be used if the volume {@link #alwaysSyncs}.
+     *
+     * @return completed on the disk thread as {@link #append} would return or throw; dependent actions must not block
+     */
+    public CompletableFuture<AppendResult> appendLater(NeedleDraft draft) {
+        return queue.submit(() -> appendLocked(() -> writer.append(draft, true)))
+                .orElseGet(() -> CompletableFuture.completedFuture(AppendResult.Busy.INSTANCE));
+    }
+
+    /**
      * Appends on a disk thread and waits for completion, including a sync if the durability requires one.
      *
      * @return {@link AppendResult.Busy} if too many appends are already queued
@@ -274,11 +301,23 @@ public final class Volume {
         return context.minDurability() == Durability.POWER_LOSS;
     }
 
+    /** Durably appends the replacement of a corrupt record. */
+    AppendResult repair(DiskWork<AppendResult> work) throws IOException {
+        Predicate<ReadOnlyCause> allows = cause -> cause.repairsAllowed() && hasKnownEnd;
+        AppendResult result = queue.call(() -> appendLocked(work, allows)).orElse(AppendResult.Busy.INSTANCE);
+        if (result instanceof AppendResult.Stored) sync();
+        return result;
+    }
+
     private AppendResult appendLocked(DiskWork<AppendResult> work) throws IOException {
+        return appendLocked(work, _ -> false);
+    }
+
+    private AppendResult appendLocked(DiskWork<AppendResult> work, Predicate<ReadOnlyCause> allows) throws IOException {
         if (current == null) return AppendResult.Unmounted.INSTANCE;
         ReadOnlyState state = health.state();
-        if (!state.isWritable())
-            return new AppendResult.ReadOnly(state.writeRejection().orElse(""));
+        Optional<String> rejection = state.isWritable() ? Optional.empty() : state.rejection(allows);
+        if (rejection.isPresent()) return new AppendResult.ReadOnly(rejection.get());
         AppendResult result = mutate(work);
         if (result instanceof AppendResult.DiskFull) context.diskFull().run();
         return result;
@@ -423,6 +462,7 @@ public final class Volume {
                 generation.dat.sync();
                 generation.idx.sync();
             }
+            if (!sync || !readOnly().has(ReadOnlyCause.SYNC_FAILED)) syncPoint.remove();
             return !readOnly().has(ReadOnlyCause.SYNC_FAILED);
         } finally {
             generation.releaseAndClose();
@@ -442,6 +482,7 @@ public final class Volume {
             rewriteLock.reopen();
             return false;
         }
+        syncPoint.remove();
         generation.releaseAndClose();
         return true;
     }
@@ -495,7 +536,8 @@ public final class Volume {
         counters.observeKey(writer.counters().maxKey());
         writer = writer.continueWith(
                 new AppendLog(next, datEnd, idxEnd, writer.log().lastEpochNanos()), counters);
-        groupSync = new GroupSync(next.dat, context.diskThreads(), context.ticker());
+        groupSync = newGroupSync(writer.log());
+        syncPoint.restart(writer.log().syncPoint());
         current = next;
         before.release();
     }

@@ -14,6 +14,7 @@ import java.util.random.RandomGenerator;
  * @param minDurability the minimum durability of every append and deletion, regardless of the request
  * @param random generates unpredictable seeds; must be thread-safe
  * @param diskFull called on any thread when an append runs out of disk space; must not block
+ * @param syncPoints the sync state of the directory's volumes
  */
 public record VolumeContext(
         Disk disk,
@@ -22,8 +23,9 @@ public record VolumeContext(
         Executor diskThreads,
         Durability minDurability,
         RandomGenerator random,
-        Runnable diskFull) {
-    /** Creates a context without a disk-full callback. */
+        Runnable diskFull,
+        SyncPoints syncPoints) {
+    /** Creates a context without a disk-full callback, which does not record syncs. */
     public VolumeContext(
             Disk disk,
             InstantSource clock,
@@ -31,7 +33,7 @@ public record VolumeContext(
             Executor diskThreads,
             Durability minDurability,
             RandomGenerator random) {
-        this(disk, clock, ticker, diskThreads, minDurability, random, () -> {});
+        this(disk, clock, ticker, diskThreads, minDurability, random, () -> {}, SyncPoints.none(disk));
     }
 
     /** Creates a context with a frozen ticker, so that syncs appear instantaneous and are never delayed. */

@@ -27,6 +27,7 @@ import dev.kelpfs.storage.repair.IndexRebuild;
 import dev.kelpfs.storage.repair.IndexReplay;
 import dev.kelpfs.storage.repair.LoadedIndex;
 import dev.kelpfs.storage.repair.TailRepair;
+import dev.kelpfs.storage.repair.UnsyncedRows;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
@@ -49,6 +50,9 @@ public final class VolumeOpener {
     private ReadOnlyState readOnly = ReadOnlyState.WRITABLE;
     /** True if the index file is known to exist. */
     private boolean hasIndex;
+
+    /** The offset of the first record that a power loss may have discarded. */
+    private long unsyncedFrom = Long.MAX_VALUE;
 
     private VolumeOpener(VolumeContext context, VolumeFiles files) {
         this.context = context;
@@ -213,6 +217,7 @@ public final class VolumeOpener {
         long firstRecordAt = firstRecordAt(datBytes, superblock, version);
         if (info.offsetBytes() == 0) UnsupportedFormats.checkIndexWidth(disk, files, dat);
         prepareIndex(dat, version, firstRecordAt, datBytes > firstRecordAt, writable);
+        if (writable && version == RecordVersion.V3) discardLostWrites(dat, superblock.revision());
         LoadedIndex loaded = loadIndex(dat, version, firstRecordAt, datBytes, writable);
         try {
             FileGeneration generation = new FileGeneration(
@@ -228,6 +233,15 @@ public final class VolumeOpener {
             loaded.close();
             throw e;
         }
+    }
+
+    private void discardLostWrites(DiskFile dat, int revision) throws IOException {
+        Optional<SyncPoints.Point> synced = context.syncPoints().afterCrash(files, revision);
+        if (synced.isEmpty() || readOnly.has(ReadOnlyCause.CORRUPT)) return;
+        try (DiskFile idx = disk.open(files.idx(), Open.READ_WRITE)) {
+            new UnsyncedRows(files, dat, idx).discardLost(synced.get().rows());
+        }
+        unsyncedFrom = synced.get().datBytes();
     }
 
     /** Loads the index, rebuilding it first if it is corrupt. */
@@ -305,7 +319,7 @@ public final class VolumeOpener {
             throws IOException {
         LOG.warn("{} is {}; rebuilding it from the data file", files.idx(), reason);
         try {
-            Optional<String> corruption = IndexRebuild.run(disk, files, dat, version, firstRecordAt);
+            Optional<String> corruption = IndexRebuild.run(disk, files, dat, version, firstRecordAt, unsyncedFrom);
             corruption.ifPresent(problem -> markCorrupt(files.dat() + ": " + problem));
         } catch (DiskFullException e) {
             throw new VolumeRejectedException(
@@ -356,7 +370,8 @@ public final class VolumeOpener {
                 log,
                 modified,
                 ttl.isNone() ? modified : lastStored(generation, replay, modified));
-        return new Volume(context, files, generation, ttl, placement, info, writer, readOnly);
+        boolean hasKnownEnd = !readOnly.has(ReadOnlyCause.CORRUPT) || (replay.end() == end && end == datBytes);
+        return new Volume(context, files, generation, ttl, placement, info, writer, readOnly, hasKnownEnd);
     }
 
     /**

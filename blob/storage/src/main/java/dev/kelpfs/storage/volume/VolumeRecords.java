@@ -6,7 +6,6 @@ import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.needle.CorruptRecordException;
-import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.needle.RawRecord;
 import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
@@ -60,17 +59,25 @@ public final class VolumeRecords {
     }
 
     /**
-     * Durably replaces a corrupt record with one from another replica.
+     * Durably replaces a corrupt record with one from another replica, even if the volume is read-only for clients; see
+     * {@link ReadOnlyCause#repairsAllowed}.
      *
-     * @return empty, without storing anything, if the current record is intact or the file was deleted or changed
-     *     length
+     * @return empty, without storing anything, if the current record is intact, the file was deleted, or the other
+     *     replica has a different version of it
      */
     public Optional<AppendResult> restore(NeedleKey key, RawRecord record) throws IOException {
-        return storeIf(
-                entry -> IndexEntry.isLive(entry) && isSameFile(key, entry, record) && isCorrupt(key, entry),
-                key,
-                record,
-                Durability.POWER_LOSS);
+        FileGeneration generation = volume.acquire();
+        if (generation == null) return Optional.of(AppendResult.Unmounted.INSTANCE);
+        try {
+            AppendLog log = volume.log();
+            long entry = generation.index.find(key.bits());
+            if (log.generation != generation || !IndexEntry.isLive(entry)) return Optional.empty();
+            RepairCandidate candidate = new RepairCandidate(generation, log.idxEnd(), key.bits(), entry, record);
+            if (!candidate.isNeeded() || !candidate.isSameVersion()) return Optional.empty();
+            return storeIf(new IndexState(generation.revision, entry), key, record, volume::repair);
+        } finally {
+            generation.release();
+        }
     }
 
     /**
@@ -79,7 +86,7 @@ public final class VolumeRecords {
      * @return empty, without storing anything, if it has changed
      */
     public Optional<AppendResult> store(NeedleKey key, IndexState expected, RawRecord record) throws IOException {
-        return storeIf(entry -> isCurrent(expected, entry), key, record, Durability.PROCESS_DEATH);
+        return storeIf(expected, key, record, work -> volume.append(work, Durability.PROCESS_DEATH));
     }
 
     /**
@@ -108,23 +115,21 @@ public final class VolumeRecords {
      */
     public record IndexState(int revision, long entry) {}
 
-    /** A condition on a key's entry, evaluated under the write lock. */
+    /** Runs an append under the write lock. */
     @FunctionalInterface
-    private interface Condition {
-        boolean holds(long entry) throws IOException;
+    private interface Appender {
+        AppendResult run(DiskWork<AppendResult> work) throws IOException;
     }
 
-    private Optional<AppendResult> storeIf(Condition condition, NeedleKey key, RawRecord record, Durability durability)
+    private Optional<AppendResult> storeIf(IndexState expected, NeedleKey key, RawRecord record, Appender appender)
             throws IOException {
         boolean[] isRejected = new boolean[1];
-        AppendResult result = volume.append(
-                () -> {
-                    isRejected[0] = !condition.holds(find(key));
-                    return isRejected[0]
-                            ? new AppendResult.Unchanged(0, 0)
-                            : volume.writer().append(key, record);
-                },
-                durability);
+        AppendResult result = appender.run(() -> {
+            isRejected[0] = !isCurrent(expected, find(key));
+            return isRejected[0]
+                    ? new AppendResult.Unchanged(0, 0)
+                    : volume.writer().append(key, record);
+        });
         return isRejected[0] ? Optional.empty() : Optional.of(result);
     }
 
@@ -136,47 +141,6 @@ public final class VolumeRecords {
         if (volume.log().generation.revision != expected.revision) return false;
         if (IndexEntry.isLive(expected.entry)) return entry == expected.entry;
         return !IndexEntry.isLive(entry) && (entry == IndexEntry.ABSENT) == (expected.entry == IndexEntry.ABSENT);
-    }
-
-    /**
-     * Returns whether another replica's record has the length of the local one. The data lengths are compared too,
-     * because replicas can encode the same metadata differently.
-     */
-    private boolean isSameFile(NeedleKey key, long entry, RawRecord record) throws IOException {
-        int bodyBytes = IndexEntry.bodyBytes(entry);
-        if (bodyBytes == record.bodyBytes()) return true;
-        if (bodyBytes == 0) return false;
-        FileGeneration generation = volume.log().generation;
-        try {
-            NeedleMetadata local = RecordReader.metadata(
-                    generation.dat,
-                    generation.datPath,
-                    generation.version,
-                    IndexEntry.offset(entry),
-                    key.bits(),
-                    bodyBytes);
-            return local.dataBytes() == record.metadata().dataBytes()
-                    && local.hasCookie(record.metadata().cookie());
-        } catch (CorruptRecordException e) {
-            return false;
-        }
-    }
-
-    private boolean isCorrupt(NeedleKey key, long entry) throws IOException {
-        FileGeneration generation = volume.log().generation;
-        try {
-            return !RecordReader.raw(
-                            generation.dat,
-                            generation.datPath,
-                            generation.version,
-                            IndexEntry.offset(entry),
-                            IndexEntry.bodyBytes(entry))
-                    .metadata()
-                    .key()
-                    .equals(key);
-        } catch (CorruptRecordException e) {
-            return true;
-        }
     }
 
     /**

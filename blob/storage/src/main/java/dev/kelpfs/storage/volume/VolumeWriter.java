@@ -5,6 +5,7 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeDigest;
+import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.index.IndexEntry;
@@ -170,7 +171,7 @@ final class VolumeWriter {
                         bodyBytes);
             }
             return prior.load(generation, keyBits, entry, true);
-        } catch (CorruptRecordException e) {
+        } catch (CorruptRecordException | DeviceErrorException e) {
             return false;
         }
     }

@@ -25,6 +25,7 @@ class GoldenRecordTest {
             cd 15 00 00 00 26 00 00
             """;
 
+    private static final String NAMED_PADDING = "dc 1d a1 ca 00 00";
     private static final String FULL_PADDING = """
             ca fe ba be 11 22 33 44 55 66 77 88 00 00 00 0c
             00 00 00 07 73 65 61 77 65 65 64 00 f0 e0 17 eb
@@ -53,7 +54,7 @@ class GoldenRecordTest {
                 .mime("text/plain")
                 .lastModified(1_700_000_000)
                 .build();
-        assertThat(encode(RecordVersion.V3, draft, 1_700_000_000_123_456_789L)).isEqualTo(hex(NAMED));
+        assertThat(encode(RecordVersion.V3, draft, 1_700_000_000_123_456_789L)).isEqualTo(padded(NAMED, NAMED_PADDING));
         assertThat(draft.checksum()).isEqualTo(0xc99465aa);
     }
 
@@ -94,7 +95,7 @@ class GoldenRecordTest {
         NeedleDraft draft = NeedleDraft.of(new NeedleKey(0x1122334455667788L), new Cookie(0xcafebabe))
                 .data(bytes("seaweed"))
                 .build();
-        assertThat(encode(RecordVersion.V3, draft, 1)).isEqualTo(hex(FULL_PADDING));
+        assertThat(encode(RecordVersion.V3, draft, 1)).isEqualTo(padded(FULL_PADDING, "af 23 35 16 00 00 00 00"));
         assertThat(RecordVersion.V3.recordBytes(12)).isEqualTo(48);
         assertThat(text(decode(FULL_PADDING, RecordVersion.V3, 0x1122334455667788L, 12)
                         .data()))
@@ -109,7 +110,8 @@ class GoldenRecordTest {
                 .ttl(Ttl.parse("3m"))
                 .pairs("{\"Color\":\"red\"}".getBytes(StandardCharsets.UTF_8))
                 .build();
-        assertThat(encode(RecordVersion.V3, draft, 1_700_000_000_000_000_000L)).isEqualTo(hex(PAIRS));
+        assertThat(encode(RecordVersion.V3, draft, 1_700_000_000_000_000_000L))
+                .isEqualTo(padded(PAIRS, "94 d9 4f 2a 00 00"));
         NeedleMetadata metadata = decode(PAIRS, RecordVersion.V3, 0xabcd, 0x1e).metadata();
         assertThat(text(metadata.pairs())).isEqualTo("{\"Color\":\"red\"}");
         assertThat(metadata.ttl()).isEqualTo(Ttl.parse("3m"));
@@ -165,7 +167,7 @@ class GoldenRecordTest {
                 .mime("text/plain")
                 .lastModified(1_700_000_000)
                 .build();
-        assertThat(encode(RecordVersion.V3, draft, 1_700_000_000_123_456_789L)).isEqualTo(hex(NAMED));
+        assertThat(encode(RecordVersion.V3, draft, 1_700_000_000_123_456_789L)).isEqualTo(padded(NAMED, NAMED_PADDING));
     }
 
     @Test
@@ -191,13 +193,40 @@ class GoldenRecordTest {
     @Test
     void detectsAnyBitFlipInDataOrLengths() {
         byte[] good = hex(NAMED);
-        // The data is followed by flags, name, MIME type and timestamp, which no checksum covers.
+        // The data is followed by the metadata, for which SeaweedFS stores no checksum.
         for (int bit = 32; bit < 31 * 8; bit++) {
             byte[] bad = good.clone();
             bad[bit / 8] ^= (byte) (1 << bit % 8);
             assertThatThrownBy(() -> NeedleRecord.parse(ByteBuffer.wrap(bad), RecordVersion.V3, 1, 0x26, FILE, 8))
                     .isInstanceOf(CorruptRecordException.class)
                     .hasMessageContaining("golden.dat at 8");
+        }
+    }
+
+    @Test
+    void detectsAnyBitFlipInCookieOrMetadataWithAnyPaddingLength() throws Exception {
+        for (int dataBytes = 1; dataBytes <= RecordVersion.UNIT_BYTES; dataBytes++) {
+            NeedleDraft draft = NeedleDraft.of(new NeedleKey(1), new Cookie(2))
+                    .data(bytes("x".repeat(dataBytes)))
+                    .name("a.txt")
+                    .mime("text/plain")
+                    .lastModified(1_700_000_000)
+                    .ttl(Ttl.parse("3m"))
+                    .pairs("{}".getBytes(StandardCharsets.UTF_8))
+                    .build();
+            byte[] good = encode(RecordVersion.V3, draft, 1);
+            int bodyBytes = draft.bodyBytes(RecordVersion.V3);
+            NeedleRecord.parse(ByteBuffer.wrap(good), RecordVersion.V3, 1, bodyBytes, FILE, 8);
+            for (int bit = 0; bit < (NeedleHeader.BYTES + bodyBytes + Integer.BYTES) * 8; bit++) {
+                byte[] bad = good.clone();
+                bad[bit / 8] ^= (byte) (1 << bit % 8);
+                assertThatThrownBy(
+                                () -> NeedleRecord.parse(ByteBuffer.wrap(bad), RecordVersion.V3, 1, bodyBytes, FILE, 8),
+                                "bit %d with %d bytes",
+                                bit,
+                                dataBytes)
+                        .isInstanceOf(CorruptRecordException.class);
+            }
         }
     }
 
@@ -264,5 +293,13 @@ class GoldenRecordTest {
 
     private static byte[] hex(String text) {
         return HexFormat.of().parseHex(text.replaceAll("\\s", ""));
+    }
+
+    /** Returns a SeaweedFS record with the padding that Kelp writes. */
+    private static byte[] padded(String record, String padding) {
+        byte[] bytes = hex(record);
+        return ByteBuffer.wrap(bytes)
+                .put(bytes.length - hex(padding).length, hex(padding))
+                .array();
     }
 }

@@ -21,6 +21,8 @@ import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexFile;
+import dev.kelpfs.storage.index.IndexRow;
+import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.repair.IndexFix;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.Volume;
@@ -185,7 +187,7 @@ class VacuumTest {
     }
 
     @Test
-    void matchesSeaweedVacuumExceptForRevision() throws Exception {
+    void matchesSeaweedVacuumExceptForRevisionAndMetadataChecksums() throws Exception {
         MemoryDisk seaweedDisk = VacuumFixtures.fixture("vacuumed", "vacuumed_23");
         VolumeFiles files = VacuumFixtures.files("vacuumed_23");
         byte[] dat = bytes(seaweedDisk, files.dat());
@@ -193,7 +195,16 @@ class VacuumTest {
         vacuum(VacuumFixtures.open(seaweedDisk, files));
         assertThat(dat[5]).isEqualTo((byte) 1);
         dat[5] = 2;
-        assertThat(bytes(seaweedDisk, files.dat())).isEqualTo(dat);
+        byte[] written = bytes(seaweedDisk, files.dat());
+        for (int row = 0; row < idx.length; row += IndexRow.BYTES) {
+            long entry = IndexRow.entry(ByteBuffer.wrap(idx), row);
+            int paddingBytes = RecordVersion.V3.paddingBytes(IndexEntry.bodyBytes(entry));
+            int padding = (int) (IndexEntry.offset(entry) + RecordVersion.V3.recordBytes(IndexEntry.bodyBytes(entry)))
+                    - paddingBytes;
+            assertThat(written[padding]).as("the vacuum added a checksum").isNegative();
+            System.arraycopy(dat, padding, written, padding, paddingBytes);
+        }
+        assertThat(written).isEqualTo(dat);
         assertThat(bytes(seaweedDisk, files.idx())).isEqualTo(idx);
     }
 

@@ -110,7 +110,7 @@ class FixturesTest {
 
     /**
      * Replays every record and row through the public API with SeaweedFS's timestamps. The only difference is
-     * intentional: the padding of an empty file, which readers ignore, marks it as live.
+     * intentional: the padding, which SeaweedFS ignores, marks an empty file as live and holds the metadata checksum of any other.
      */
     @ParameterizedTest
     @CsvSource({"plain,plain_12", "ttl,ttl_18", "vacuumed,vacuumed_23", "before-coding,coded_29"})
@@ -142,10 +142,14 @@ class FixturesTest {
         byte[] written = Volumes.bytes(copy, files.dat());
         for (int row = 0; row < idx.length; row += IndexRow.BYTES) {
             long entry = IndexRow.entry(ByteBuffer.wrap(idx), row);
-            int padding = (int) IndexEntry.offset(entry) + 28;
-            if (IndexEntry.bodyBytes(entry) != 0) continue;
-            assertThat(ByteBuffer.wrap(written).getInt(padding)).isEqualTo(RecordEncoder.LIVE_EMPTY_MARK);
-            Arrays.fill(written, padding, padding + 4, (byte) 0);
+            int bodyBytes = IndexEntry.bodyBytes(entry);
+            if (bodyBytes < 0) continue;
+            int paddingBytes = RecordVersion.V3.paddingBytes(bodyBytes);
+            int padding = (int) (IndexEntry.offset(entry) + RecordVersion.V3.recordBytes(bodyBytes)) - paddingBytes;
+            if (bodyBytes == 0)
+                assertThat(ByteBuffer.wrap(written).getInt(padding)).isEqualTo(RecordEncoder.LIVE_EMPTY_MARK);
+            assertThat(dat[padding]).as("SeaweedFS does not set the first bit").isNotNegative();
+            System.arraycopy(dat, padding, written, padding, paddingBytes);
         }
         assertThat(written).isEqualTo(dat);
         assertThat(Volumes.bytes(copy, files.idx())).isEqualTo(idx);

@@ -77,7 +77,7 @@ class GroupSyncTest {
     void failedSyncFailsAllWaitingWrites() {
         file.firstSyncReleased.countDown();
         file.runsOutOfMemory = true;
-        GroupSync commit = new GroupSync(file, Runnable::run, FROZEN_CLOCK);
+        GroupSync commit = new GroupSync(file::sync, Runnable::run, FROZEN_CLOCK);
         for (int i = 0; i < 2; i++) {
             assertThatThrownBy(commit::await).isInstanceOf(IOException.class).hasMessageContaining("OutOfMemoryError");
         }
@@ -86,7 +86,7 @@ class GroupSyncTest {
     @Test
     void writesDuringSyncShareNextSync() throws Exception {
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            GroupSync commit = new GroupSync(file, threads, FROZEN_CLOCK);
+            GroupSync commit = new GroupSync(file::sync, threads, FROZEN_CLOCK);
             AtomicInteger requested = new AtomicInteger();
             AtomicInteger completed = new AtomicInteger();
             List<Thread> waiters = new ArrayList<>();
@@ -120,7 +120,7 @@ class GroupSyncTest {
         // a very long time.
         Ticker hours = () -> nanos.addAndGet(Duration.ofHours(1).toNanos());
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            GroupSync commit = new GroupSync(file, threads, hours, Duration.ofHours(1));
+            GroupSync commit = new GroupSync(file::sync, threads, hours, Duration.ofHours(1));
             Thread first = waiter(commit);
             file.firstSyncStarted.await();
             List<Thread> others = List.of(waiter(commit), waiter(commit));
@@ -142,7 +142,7 @@ class GroupSyncTest {
         AtomicLong nanos = new AtomicLong();
         Ticker tenMillis = () -> nanos.addAndGet(Duration.ofMillis(10).toNanos());
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
-            GroupSync commit = new GroupSync(file, threads, tenMillis, Duration.ofHours(1));
+            GroupSync commit = new GroupSync(file::sync, threads, tenMillis, Duration.ofHours(1));
             List<Thread> writers = new ArrayList<>();
             for (int i = 0; i < 8; i++) writers.add(waiter(commit));
             for (Thread writer : writers) writer.join();
@@ -174,7 +174,7 @@ class GroupSyncTest {
     void noWriteIsDurableAfterFailedSync() throws Exception {
         file.firstSyncReleased.countDown();
         file.broken = true;
-        GroupSync commit = new GroupSync(file, Runnable::run, FROZEN_CLOCK);
+        GroupSync commit = new GroupSync(file::sync, Runnable::run, FROZEN_CLOCK);
         assertThatThrownBy(commit::await).isInstanceOf(IOException.class).hasMessageContaining("planned");
         file.broken = false;
         assertThatThrownBy(commit::await).isInstanceOf(IOException.class);
@@ -185,7 +185,7 @@ class GroupSyncTest {
     void syncsOnCallerThreadWhenExecutorRejects() throws Exception {
         file.firstSyncReleased.countDown();
         GroupSync commit = new GroupSync(
-                file,
+                file::sync,
                 _ -> {
                     throw new RejectedExecutionException("full");
                 },

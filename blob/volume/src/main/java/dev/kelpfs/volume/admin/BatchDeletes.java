@@ -79,7 +79,7 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
         }
         int bytes = found.get().bodyBytes();
         if (checkCookie) {
-            NeedleMetadata record = found.get().readMetadata();
+            NeedleMetadata record = found.get().readMetadataToDelete();
             if (!record.hasCookie(id.cookie())) return Outcome.failed(400, "File Random Cookie does not match.");
             if (record.isManifest()) return Outcome.failed(406, "ChunkManifest: not allowed in batch delete mode.");
         }
@@ -107,7 +107,7 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
     private static Outcome deleteChecked(Volume volume, FileId id, FoundNeedle found) throws IOException {
         boolean empty = found.isEmpty();
         try (found) {
-            NeedleMetadata record = found.readMetadata();
+            NeedleMetadata record = found.readMetadataToDelete();
             if (!record.hasCookie(id.cookie())) return Outcome.failed(400, "File Random Cookie does not match.");
             if (record.isManifest()) return Outcome.failed(406, "ChunkManifest: not allowed in batch delete mode.");
         }

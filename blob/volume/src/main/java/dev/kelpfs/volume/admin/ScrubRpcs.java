@@ -28,7 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Scrubs volumes sequentially. Handles one request at a time, so that the rate limit applies to the whole server.
+ * Scrubs volumes sequentially. Handles one request for several volumes at a time, so that the rate limit applies to the
+ * whole server. Requests for one volume run concurrently, because each deletion of a surplus replica needs one.
  *
  * <p>Source: docs/protocol/volume-server.md, Scrub over gRPC.
  */
@@ -44,6 +45,7 @@ public final class ScrubRpcs {
     private final RecordHealing healing;
     private final ScrubMetrics metrics;
     private final LongTaskThreads threads = new LongTaskThreads("scrub is", 1);
+    private final LongTaskThreads singleVolumeThreads = new LongTaskThreads("scrubs are", 16);
 
     /**
      * Creates the handler.
@@ -84,7 +86,7 @@ public final class ScrubRpcs {
                         "unsupported volume scrub mode " + request.getModeValue() + "; expected INDEX, LOCAL or FULL");
         };
         List<Volume> volumes = volumes(request);
-        return threads.run("kelp-scrub", () -> {
+        return (request.getVolumeIdsCount() == 1 ? singleVolumeThreads : threads).run("kelp-scrub", () -> {
             Findings findings = new Findings();
             for (Volume volume : volumes) {
                 if (!scrub(volume, depth, () -> cancelled.getAsBoolean() || stopping.getAsBoolean(), findings))
@@ -131,6 +133,8 @@ public final class ScrubRpcs {
                 int healed = healing.heal(volume, scrubbed.corruptKeys());
                 if (healed > 0)
                     findings.detail("volume " + volume.id() + ": restored " + healed + " files from other replicas");
+                // Only the first corrupt files were reported, so continue for as long as all of them can be repaired.
+                if (healed == ScrubResult.MAX_KEYS) scrub(volume, depth, cancelled, findings);
                 yield scrubbed.problems() > 0;
             }
             // The volume was moved or deleted during the scrub.

@@ -4,7 +4,9 @@ import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.rpc.StreamingResponse;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.storage.throttle.Sleeper;
@@ -89,7 +91,13 @@ final class TailSender {
     private void send(AppendedRecords records, Appended record) throws IOException {
         RecordVersion version = records.version();
         long end = record.offset() + records.recordBytes(record);
-        ByteString header = ByteString.copyFrom(read(records, record.offset(), NeedleHeader.BYTES));
+        ByteBuffer head = read(records, record.offset(), NeedleHeader.BYTES);
+        // No checksum covers the key, and the receiver would overwrite or delete the file that it names.
+        NeedleKey key = NeedleHeader.decode(head, 0).key();
+        if (!key.equals(record.key()))
+            throw new CorruptRecordException(
+                    volume.files().dat(), record.offset(), "found key " + key + ", expected " + record.key());
+        ByteString header = ByteString.copyFrom(head);
         for (long at = record.offset() + NeedleHeader.BYTES; at < end; at += piece.limit()) {
             ByteBuffer content = read(records, at, (int) Math.min(PIECE_BYTES, end - at));
             if (record.bodyBytes() == 0 && !record.deletion()) CopiedRecord.markAsFile(content);

@@ -4,9 +4,11 @@ import static dev.kelpfs.volume.grpc.CallResponses.failed;
 
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.DiskType;
+import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
@@ -15,11 +17,13 @@ import dev.kelpfs.storage.ReceiveResult;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.files.Tombstones;
 import dev.kelpfs.storage.files.VolumeName;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.scrub.Scrub;
 import dev.kelpfs.storage.scrub.ScrubDepth;
 import dev.kelpfs.storage.scrub.ScrubResult;
 import dev.kelpfs.storage.throttle.Sleeper;
 import dev.kelpfs.storage.throttle.WorkCancelledException;
+import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.wire.volume.CopyFileRequest;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusRequest;
@@ -95,7 +99,9 @@ final class VolumeCopier {
         for (int attempt = 1; ; attempt++) {
             ReadVolumeFileStatusResponse status = status(parameters);
             try (IncomingVolume incoming = reserve(parameters, status)) {
-                corruption.found(fetch(parameters, status, incoming, transfer));
+                List<Long> corruptKeys = fetch(parameters, status, incoming, transfer);
+                requireNoneIntactHere(parameters, corruptKeys);
+                corruption.found(corruptKeys);
                 // Recheck the source: this fails if the volume was deleted during the copy, so that the copy does not
                 // resurrect it.
                 status(parameters);
@@ -116,6 +122,22 @@ final class VolumeCopier {
                 if (attempt == MAX_ATTEMPTS || !vacuumed) throw failure;
             }
             LOG.info("volume {} was vacuumed on {} during the copy; restarting", parameters.id, parameters.source);
+        }
+    }
+
+    /** Keeps a copy with corrupt files from replacing a local replica in which they are intact. */
+    private void requireNoneIntactHere(CopyParameters parameters, List<Long> corruptKeys) throws IOException {
+        Optional<Volume> local = store.volume(parameters.id);
+        if (local.isEmpty()) return;
+        for (long key : corruptKeys) {
+            if (!(local.get().find(new NeedleKey(key)) instanceof FindResult.Hit(var needle))) continue;
+            try (needle) {
+                needle.verify();
+            } catch (CorruptRecordException | DeviceErrorException e) {
+                continue;
+            }
+            throw new IOException("key " + new NeedleKey(key) + " of volume " + parameters.id + " is corrupt on "
+                    + parameters.source + " and intact here, so this replica was not replaced");
         }
     }
 

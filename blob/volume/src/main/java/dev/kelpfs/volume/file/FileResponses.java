@@ -77,7 +77,9 @@ final class FileResponses {
      * @param data owned by this method unless the result is empty
      * @return empty if the caller must use {@link #respond} instead
      */
-    Optional<Response> respondNow(Exchange exchange, ReadRequest readRequest, NeedleMetadata record, ByteBuf data) {
+    Optional<Response> respondNow(Exchange exchange, ReadRequest readRequest, NeedleMetadata stored, ByteBuf data) {
+        NeedleMetadata record =
+                NeedleContent.asExpected(stored, readRequest.query().expected());
         if ((record.isManifest() && !readRequest.query().rawManifest())
                 || imageFormat(readRequest, record.name()).isPresent()) {
             return Optional.empty();
@@ -113,7 +115,8 @@ final class FileResponses {
             throws IOException, InterruptedException {
         boolean transferred = false;
         try {
-            NeedleMetadata record = file.metadata();
+            NeedleMetadata record = NeedleContent.asExpected(
+                    file.metadata(), readRequest.query().expected());
             Optional<Response> other = bodilessResponse(request, readRequest, record);
             if (other.isPresent()) return other.get();
             if (record.isManifest() && !readRequest.query().rawManifest()) {
@@ -122,7 +125,7 @@ final class FileResponses {
             }
             if (file.bytes() <= MAX_HEAD_VERIFY_BYTES || !HttpMethod.HEAD.equals(request.method())) file.verify();
             Optional<ImageFormat> imageFormat = imageFormat(readRequest, record.name());
-            boolean compressed = file.isGzip();
+            boolean compressed = file.isGzip(record);
             boolean inflates = compressed && (imageFormat.isPresent() || !Gzip.isAcceptedBy(request));
             long share = InflateMemory.BYTES_PER_FILE + (file instanceof BufferedData ? file.bytes() : 0);
             if (inflates && !inflating.tryAcquire(share)) {

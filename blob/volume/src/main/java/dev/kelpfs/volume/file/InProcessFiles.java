@@ -4,6 +4,7 @@ import dev.kelpfs.content.InFlightLimiter;
 import dev.kelpfs.content.gzip.Gzip;
 import dev.kelpfs.content.gzip.SmallGzip;
 import dev.kelpfs.content.upload.UploadBuffers;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.Ttl;
@@ -234,7 +235,8 @@ public final class InProcessFiles {
      *
      * @param bytes how many bytes will be read, counted against the concurrent download limit
      */
-    public Optional<UncompressedContent> open(FileId id, long bytes) throws InterruptedException {
+    public Optional<UncompressedContent> open(FileId id, ExpectedChunk expected, long bytes)
+            throws InterruptedException {
         long startNanos = ticker.nanos();
         boolean limited = downloads.isLimited();
         try {
@@ -244,7 +246,7 @@ public final class InProcessFiles {
             return Optional.empty();
         }
         AtomicInteger status = new AtomicInteger(NOT_FOUND);
-        Optional<UncompressedContent> content = opened.open(id, () -> {
+        Optional<UncompressedContent> content = opened.open(id, expected, () -> {
             if (limited) downloads.release(bytes);
             metrics.finished(RequestKind.GET, status.get(), ticker.nanos() - startNanos);
         });
@@ -263,7 +265,9 @@ public final class InProcessFiles {
         if (volume.isEmpty() || volume.get().placement().replicaCount() > 1) return false;
         long startNanos = ticker.nanos();
         if (!opened.isDeletable(volume.get(), id)) return false;
-        DeleteResult result = volume.get().tryDelete(id.key(), Optional.of(id.cookie()));
+        DeleteResult result = appender.writesInline()
+                ? volume.get().tryDelete(id.key(), Optional.of(id.cookie()))
+                : new DeleteResult.Busy();
         if (result instanceof DeleteResult.Busy) {
             result = volume.get().delete(id.key(), Optional.of(id.cookie()), Durability.PROCESS_DEATH);
         }

@@ -3,6 +3,7 @@ package dev.kelpfs.volume.file;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.content.gzip.Gzip;
 import dev.kelpfs.content.gzip.InflatedContent;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import java.io.IOException;
@@ -25,7 +26,21 @@ interface NeedleContent extends ContentSource {
 
     /** Returns whether the record is flagged as gzip and the data actually is gzip. */
     default boolean isGzip() throws IOException {
-        return metadata().isCompressed() && Gzip.hasMagic(ByteBuffer.wrap(peek(0, Gzip.MAGIC_BYTES)));
+        return isGzip(metadata());
+    }
+
+    /** Like {@link #isGzip()}, but with the flags from {@link #asExpected}. */
+    default boolean isGzip(NeedleMetadata record) throws IOException {
+        return record.isCompressed() && Gzip.hasMagic(ByteBuffer.wrap(peek(0, Gzip.MAGIC_BYTES)));
+    }
+
+    /** Returns a record's metadata, with the flags corrected that contradict what the reader knows. */
+    static NeedleMetadata asExpected(NeedleMetadata record, ExpectedChunk expected) {
+        boolean compressed = expected.isGzip(record.isCompressed(), record.dataBytes());
+        boolean manifest = expected.isManifest(record.isManifest(), record.dataBytes());
+        return compressed == record.isCompressed() && manifest == record.isManifest()
+                ? record
+                : record.withContentFlags(compressed, manifest);
     }
 
     /**

@@ -157,7 +157,7 @@ final class NeedleDeletes implements BlockingHandler {
                 return Deletion.NOT_FOUND;
             }
             long bytes = needle.get().bodyBytes();
-            NeedleMetadata record = needle.get().readMetadata();
+            NeedleMetadata record = needle.get().readMetadataToDelete();
             if (!record.hasCookie(id.cookie())) throw new HttpException(400, "File Random Cookie does not match.");
             if (record.isManifest() && !isReplicate(request)) {
                 bytes = deleteChunks(request, id, path, () -> chunks.manifestIn(volume, id, needle.get()))
@@ -225,7 +225,7 @@ final class NeedleDeletes implements BlockingHandler {
     /** Reads the record's metadata on a disk thread, or returns empty if it has expired. */
     private Optional<NeedleMetadata> read(Volume volume, FoundNeedle needle, Request request) {
         try (needle) {
-            NeedleMetadata record = new DiskThreadPool(store.diskExecutor(volume)).call(needle::readMetadata);
+            NeedleMetadata record = new DiskThreadPool(store.diskExecutor(volume)).call(needle::readMetadataToDelete);
             boolean expired = record.isExpired(EpochNanos.now(clock));
             return expired ? Optional.empty() : Optional.of(record);
         } catch (CorruptRecordException e) {

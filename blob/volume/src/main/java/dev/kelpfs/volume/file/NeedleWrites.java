@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /**
  * Handles file POST and PUT requests, each represented by a {@link NeedleUpload}. Small files are parsed, prepared and
@@ -215,6 +216,11 @@ final class NeedleWrites implements EventLoopHandler {
         @Override
         public void retryLater(Runnable attempt) {
             exchange.later(attempt);
+        }
+
+        @Override
+        public Executor suspend() {
+            return exchange::later;
         }
 
         @Override

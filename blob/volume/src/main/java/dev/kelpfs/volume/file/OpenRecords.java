@@ -1,6 +1,7 @@
 package dev.kelpfs.volume.file;
 
 import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.storage.Store;
@@ -39,13 +40,13 @@ final class OpenRecords {
      *
      * @param onClose runs exactly once, when the content is closed or when no content is returned
      */
-    Optional<UncompressedContent> open(FileId id, Runnable onClose) {
+    Optional<UncompressedContent> open(FileId id, ExpectedChunk expected, Runnable onClose) {
         Optional<Volume> volume = store.volume(id.volume());
         Optional<ErasureCodedVolume> shards = volume.isPresent() ? Optional.empty() : ecVolumes.volume(id.volume());
         Optional<UncompressedContent> content = Optional.empty();
         try {
-            if (volume.isPresent()) content = open(volume.get(), id, onClose);
-            else if (shards.isPresent()) content = open(shards.get(), id, onClose);
+            if (volume.isPresent()) content = open(volume.get(), id, expected, onClose);
+            else if (shards.isPresent()) content = open(shards.get(), id, expected, onClose);
         } catch (HttpException e) {
             LOG.debug("{}: {}", id, e.reason());
         } catch (IOException e) {
@@ -56,29 +57,31 @@ final class OpenRecords {
         return content;
     }
 
-    private Optional<UncompressedContent> open(Volume volume, FileId id, Runnable onClose) throws IOException {
+    private Optional<UncompressedContent> open(Volume volume, FileId id, ExpectedChunk expected, Runnable onClose)
+            throws IOException {
         if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) return Optional.empty();
         if (needle.isEmpty()) {
             needle.close();
             return Optional.empty();
         }
-        return uncompressed(contents.open(volume, id, needle, BUFFERED_BYTES, () -> {}), id, onClose);
+        return uncompressed(contents.open(volume, id, needle, BUFFERED_BYTES, () -> {}), id, expected, onClose);
     }
 
-    private Optional<UncompressedContent> open(ErasureCodedVolume volume, FileId id, Runnable onClose)
-            throws IOException {
+    private Optional<UncompressedContent> open(
+            ErasureCodedVolume volume, FileId id, ExpectedChunk expected, Runnable onClose) throws IOException {
         try {
-            return open(volume, volume.find(id.key()), id, onClose);
+            return open(volume, volume.find(id.key()), id, expected, onClose);
         } catch (CorruptRecordException e) {
             failed(id, e);
-            return open(volume, volume.findReconstructed(id.key()), id, onClose);
+            return open(volume, volume.findReconstructed(id.key()), id, expected, onClose);
         }
     }
 
     private Optional<UncompressedContent> open(
-            ErasureCodedVolume volume, Optional<FoundNeedle> found, FileId id, Runnable onClose) throws IOException {
+            ErasureCodedVolume volume, Optional<FoundNeedle> found, FileId id, ExpectedChunk expected, Runnable onClose)
+            throws IOException {
         if (found.isEmpty() || found.get().isEmpty()) return Optional.empty();
-        return uncompressed(contents.open(volume, id, found.get(), BUFFERED_BYTES, () -> {}), id, onClose);
+        return uncompressed(contents.open(volume, id, found.get(), BUFFERED_BYTES, () -> {}), id, expected, onClose);
     }
 
     /**
@@ -86,14 +89,15 @@ final class OpenRecords {
      *
      * @param file closed along with the content, or immediately if no content is returned
      */
-    private Optional<UncompressedContent> uncompressed(NeedleContent file, FileId id, Runnable onClose)
-            throws IOException {
+    private Optional<UncompressedContent> uncompressed(
+            NeedleContent file, FileId id, ExpectedChunk expected, Runnable onClose) throws IOException {
         boolean isOpen = false;
         try {
-            if (!isServable(file.metadata(), id)) return Optional.empty();
+            NeedleMetadata record = NeedleContent.asExpected(file.metadata(), expected);
+            if (!isServable(record, id)) return Optional.empty();
             file.verify();
             UncompressedContent content =
-                    file.isGzip() ? new GzippedContent(file, onClose) : new PlainContent(file, onClose);
+                    file.isGzip(record) ? new GzippedContent(file, onClose) : new PlainContent(file, onClose);
             isOpen = true;
             return Optional.of(content);
         } finally {

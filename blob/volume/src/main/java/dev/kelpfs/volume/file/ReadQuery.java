@@ -1,6 +1,7 @@
 package dev.kelpfs.volume.file;
 
 import dev.kelpfs.content.ResponseOptions;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.http.Query;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.image.ResizeRequest;
@@ -13,18 +14,26 @@ import dev.kelpfs.volume.replication.ForwardedRequest;
  * @param readDeleted whether to serve a deleted file that has not been vacuumed yet
  * @param rawManifest {@code cm=false}: serve the manifest of a chunked file instead of its content
  * @param resize how to resize the file if it is an image
+ * @param expected what the client knows about the file
  */
-record ReadQuery(ResponseOptions response, boolean readDeleted, boolean rawManifest, ResizeRequest resize) {
+record ReadQuery(
+        ResponseOptions response,
+        boolean readDeleted,
+        boolean rawManifest,
+        ResizeRequest resize,
+        ExpectedChunk expected) {
     /** A read without parameters. */
-    static final ReadQuery PLAIN = new ReadQuery(ResponseOptions.NONE, false, false, ResizeRequest.NONE);
+    static final ReadQuery PLAIN =
+            new ReadQuery(ResponseOptions.NONE, false, false, ResizeRequest.NONE, ExpectedChunk.UNKNOWN);
 
     static ReadQuery of(Request request) {
         if (request.rawQuery().isEmpty() || request.rawQuery().equals(ForwardedRequest.PARAMETER)) return PLAIN;
         Query query = request.query();
         return new ReadQuery(
                 ResponseOptions.of(request),
-                        query.first("readDeleted").orElse("").equals("true"),
+                query.first("readDeleted").orElse("").equals("true"),
                 query.first("cm").orElse("").equals("false"),
-                        ResizeRequest.of(name -> query.first(name).orElse("")));
+                ResizeRequest.of(name -> query.first(name).orElse("")),
+                ExpectedChunk.parse(query.first(ExpectedChunk.PARAMETER).orElse("")));
     }
 }

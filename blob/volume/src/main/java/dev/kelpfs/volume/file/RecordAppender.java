@@ -9,12 +9,17 @@ import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import java.io.IOException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 
 /**
  * Appends records to volumes; all file writes go through this class. On an event loop, {@link #start} tries immediately
  * and, while another write holds the volume lock, retries after the loop has served other connections. After
  * {@value #MAX_LOOP_NANOS} ns, or if the volume syncs every write, a virtual thread calls {@link #append}, which blocks
  * on the lock. Writes already on a virtual thread call {@link #append} directly. Thread-safe.
+ *
+ * <p>A write to a frozen disk blocks its thread, and cannot be made non-blocking. A server with several disks therefore
+ * never writes on an event loop or a virtual thread, which would stall the requests for its healthy disks.
  */
 final class RecordAppender {
     /**
@@ -29,11 +34,17 @@ final class RecordAppender {
     private final Ticker ticker;
     private final VolumeMetrics metrics;
     private final RedactedErrors redactor;
+    private final boolean writesInline;
+
+    /** Keeps half of the carrier threads free for other work if the disk freezes. */
+    private final Semaphore inlineThreads =
+            new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
 
     RecordAppender(FileServices services) {
         this.ticker = services.environment().ticker();
         this.metrics = services.metrics();
         this.redactor = services.reasons();
+        this.writesInline = services.volumes().store().diskCount() == 1;
     }
 
     /** A write that starts on an event loop. */
@@ -53,6 +64,9 @@ final class RecordAppender {
         /** Schedules the next attempt on this event loop, after other connections have been served. */
         void retryLater(Runnable attempt);
 
+        /** Keeps the record's data valid until the write ends, and returns the event loop, to be used from any thread. */
+        Executor suspend();
+
         /** Continues with {@link RecordAppender#append} on a virtual thread. */
         void continueBlocking();
 
@@ -71,9 +85,28 @@ final class RecordAppender {
         void failed(RuntimeException reason);
     }
 
+    /** Returns whether threads that serve requests may write to the disk themselves. */
+    boolean writesInline() {
+        return writesInline;
+    }
+
     /** Starts a non-blocking append on an event loop. */
     void start(PendingAppend append) {
-        attempt(append, ticker.nanos());
+        if (writesInline) attempt(append, ticker.nanos());
+        else if (append.volume().alwaysSyncs()) append.continueBlocking();
+        else handOff(append, ticker.nanos());
+    }
+
+    private void handOff(PendingAppend append, long startNanos) {
+        Executor loop = append.suspend();
+        var _ = append.volume()
+                .appendLater(append.record())
+                .whenComplete((result, failure) -> loop.execute(() -> {
+                    if (failure == null) finish(append, result, ticker.nanos() - startNanos);
+                    else if (failure instanceof IOException)
+                        append.failed(writeFailure(String.valueOf(failure.getMessage())));
+                    else append.failed(new IllegalStateException("append to " + append.volume() + " failed", failure));
+                }));
     }
 
     private void attempt(PendingAppend append, long startNanos) {
@@ -92,7 +125,13 @@ final class RecordAppender {
             if (elapsed < MAX_LOOP_NANOS && !append.volume().alwaysSyncs())
                 append.retryLater(() -> attempt(append, startNanos));
             else append.continueBlocking();
-        } else if (result instanceof AppendResult.Unchanged && !append.acceptsUnchanged()) {
+        } else {
+            finish(append, result, elapsed);
+        }
+    }
+
+    private void finish(PendingAppend append, AppendResult result, long elapsed) {
+        if (result instanceof AppendResult.Unchanged && !append.acceptsUnchanged()) {
             append.continueBlocking();
         } else {
             metrics.localWrite(elapsed);
@@ -125,17 +164,13 @@ final class RecordAppender {
      * which is faster than a handoff to a disk thread.
      */
     AppendResult appendPreferInline(Volume volume, FileId id, NeedleDraft record, Durability durability) {
-        boolean tryInline = durability == Durability.PROCESS_DEATH
+        boolean tryInline = writesInline
+                && durability == Durability.PROCESS_DEATH
                 && !volume.alwaysSyncs()
                 && record.dataBytes() <= Volume.INLINE_RECORD_BYTES;
         long startNanos = ticker.nanos();
         while (tryInline) {
-            AppendResult result;
-            try {
-                result = volume.tryAppend(record);
-            } catch (IOException e) {
-                throw writeFailure(String.valueOf(e.getMessage()));
-            }
+            AppendResult result = tryOnVirtualThread(volume, record);
             long elapsed = ticker.nanos() - startNanos;
             if (!(result instanceof AppendResult.Busy)) {
                 metrics.localWrite(elapsed);
@@ -146,6 +181,17 @@ final class RecordAppender {
             Thread.yield();
         }
         return append(volume, id, record, durability);
+    }
+
+    private AppendResult tryOnVirtualThread(Volume volume, NeedleDraft record) {
+        if (!inlineThreads.tryAcquire()) return new AppendResult.Busy();
+        try {
+            return volume.tryAppend(record);
+        } catch (IOException e) {
+            throw writeFailure(String.valueOf(e.getMessage()));
+        } finally {
+            inlineThreads.release();
+        }
     }
 
     private static boolean isStored(AppendResult result) {

@@ -1,6 +1,7 @@
 package dev.kelpfs.volume.file;
 
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.volume.BlockChecksumCache;
@@ -86,13 +87,13 @@ final class RecordContents {
         }
     }
 
-    /** Counts and logs a failed read, and requests the repair of a corrupt record or, failing that, its listing. Never blocks. */
+    /** Counts and logs a failed read, and requests the repair of a corrupt or unreadable record. Never blocks. */
     void failed(FileId id, IOException reason) {
         metrics.readFailed();
         LOG.error("failed to read {}: {}", id, reason.getMessage());
-        if (!(reason instanceof CorruptRecordException)) return;
-        metrics.corruptRecord();
-        healing.request(id.volume(), id.key());
+        if (reason instanceof CorruptRecordException) metrics.corruptRecord();
+        if (reason instanceof CorruptRecordException || reason instanceof DeviceErrorException)
+            healing.request(id.volume(), id.key());
     }
 
     /** Reads corrupt blocks from the other shards. Searches for the corrupt shard only once per stream. */

@@ -18,6 +18,7 @@ import dev.kelpfs.volume.replication.ReplicaWrite;
 import dev.kelpfs.volume.replication.ReplicaWriteMessage;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -167,6 +168,12 @@ final class ReplicaReceiver implements MessageHandler {
             if (!isSenderConnected()) return;
             retainData();
             sender.later(attempt);
+        }
+
+        @Override
+        public Executor suspend() {
+            retainData();
+            return sender::later;
         }
 
         @Override

@@ -7,12 +7,14 @@ import static dev.kelpfs.volume.grpc.CallResponses.volumeNotFound;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.index.RowsByOffset;
+import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.needle.NeedleRecord;
@@ -104,7 +106,14 @@ public final class QueryService extends VolumeServerGrpc.VolumeServerImplBase {
                 if (!IndexEntry.isLive(entry) || !files.isLive(keyBits, entry)) return;
                 Optional<RawRecord> record =
                         volume.records().recordAt(IndexEntry.offset(entry), IndexEntry.bodyBytes(entry));
-                if (record.isPresent()) response.send(message(volume.id(), record.get()));
+                if (record.isEmpty()) return;
+                NeedleKey key = record.get().metadata().key();
+                if (key.bits() != keyBits)
+                    throw new CorruptRecordException(
+                            files.files().dat(),
+                            IndexEntry.offset(entry),
+                            "found key " + key + ", expected " + new NeedleKey(keyBits));
+                response.send(message(volume.id(), record.get()));
             });
         }
     }

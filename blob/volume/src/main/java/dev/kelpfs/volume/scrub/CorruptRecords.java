@@ -101,7 +101,7 @@ public final class CorruptRecords {
             if (isMounted(id.volume))
                 response.addRecordsBuilder().setVolumeId(id.volume.bits()).setKey(id.key.bits());
         }
-        return response.build();
+        return response.setIncomplete(records.size() >= MAX_RECORDS).build();
     }
 
     /** Verifies the given records and all listed records of their volume, and updates the list; may block. */

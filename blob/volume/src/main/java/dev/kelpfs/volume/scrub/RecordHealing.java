@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.storage.Store;
@@ -45,8 +46,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Repairs corrupt records from other replicas of the volume. A record is stored only if its checksum is valid, its
- * length matches the index, and the file was not modified or deleted in the meantime. Records that stay corrupt are added to {@link CorruptRecords}. Thread-safe.
+ * Repairs corrupt records from other replicas of the volume. A record is stored only if its checksum is valid, it is
+ * the same version of the file, and the file was not modified or deleted in the meantime. Records that stay corrupt are
+ * added to {@link CorruptRecords}. Thread-safe.
  */
 public final class RecordHealing implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RecordHealing.class);
@@ -137,6 +139,8 @@ public final class RecordHealing implements AutoCloseable {
      * @return the number of records that are now intact or were deleted in the meantime
      */
     public int heal(Volume volume, Collection<Long> keys) {
+        // The scrub may precede the deletion of a replica, which the cache may not list.
+        if (!keys.isEmpty()) locations.invalidate(volume.id());
         int healed = restore(volume, keys);
         unrepaired.verify(volume.id(), keys);
         return healed;
@@ -218,7 +222,7 @@ public final class RecordHealing implements AutoCloseable {
         try (hit) {
             hit.needle().verify();
             return false;
-        } catch (CorruptRecordException e) {
+        } catch (CorruptRecordException | DeviceErrorException e) {
             return true;
         }
     }

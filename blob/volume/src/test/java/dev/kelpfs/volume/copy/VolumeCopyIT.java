@@ -16,6 +16,8 @@ import dev.kelpfs.storage.MinFreeSpace;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.storage.StoreOptions;
+import dev.kelpfs.storage.needle.NeedleFlags;
+import dev.kelpfs.storage.needle.NeedleRecord;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
@@ -23,6 +25,7 @@ import dev.kelpfs.volume.RunningServer;
 import dev.kelpfs.wire.kelp.VolumeDigestMessage;
 import dev.kelpfs.wire.volume.CopyFileRequest;
 import dev.kelpfs.wire.volume.CopyFileResponse;
+import dev.kelpfs.wire.volume.ReadAllNeedlesRequest;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusRequest;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusResponse;
 import dev.kelpfs.wire.volume.ReceiveFileInfo;
@@ -37,9 +40,12 @@ import dev.kelpfs.wire.volume.VolumeSyncStatusRequest;
 import dev.kelpfs.wire.volume.VolumeSyncStatusResponse;
 import dev.kelpfs.wire.volume.VolumeTailReceiverRequest;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
@@ -107,7 +113,13 @@ class VolumeCopyIT {
         assertThat(sync(target)).isEqualTo(sync(source));
         assertThat(names())
                 .containsExactlyInAnyOrder(
-                        "3.dat", "3.idx", "3.vif", "vol_dir.uuid", ".kelp-volume.lock", ".kelp-incoming");
+                        "3.dat",
+                        "3.idx",
+                        "3.vif",
+                        "vol_dir.uuid",
+                        ".kelp-volume.lock",
+                        ".kelp-synced",
+                        ".kelp-incoming");
     }
 
     @Test
@@ -347,6 +359,37 @@ class VolumeCopyIT {
                 .isFalse();
         put(target, "/3,09637037d6", SMALL);
         assertThat(Arrays.equals(target.get(KEPT).body(), LARGE)).isTrue();
+    }
+
+    @Test
+    void recordWithCorruptKeyIsNotSentAsAnotherFile() throws Exception {
+        long copied = copy(3).getLastAppendAtNs();
+        long offset = sync(source).getTailOffset();
+        put(source, "/3,03637037d6", SMALL);
+        try (FileChannel dat = FileChannel.open(sourceData.resolve("3.dat"), StandardOpenOption.WRITE)) {
+            dat.write(ByteBuffer.wrap(new byte[] {1}), offset + 11);
+        }
+        assertThatThrownBy(() -> tail(copied)).hasMessageContaining("found key 1, expected 3");
+        assertThat(Arrays.equals(target.get(KEPT).body(), LARGE)).isTrue();
+        assertThatThrownBy(() -> source.admin()
+                        .readAllNeedles(ReadAllNeedlesRequest.newBuilder()
+                                .addVolumeIds(3)
+                                .build())
+                        .forEachRemaining(_ -> {}))
+                .hasMessageContaining("found key 1, expected 3");
+    }
+
+    @Test
+    void fileWithCorruptMetadataCanBeDeleted() throws Exception {
+        try (FileChannel dat = FileChannel.open(sourceData.resolve("3.dat"), StandardOpenOption.WRITE)) {
+            dat.write(
+                    ByteBuffer.wrap(new byte[] {(byte) NeedleFlags.MANIFEST}), 8 + NeedleRecord.DATA_AT + LARGE.length);
+        }
+        assertThat(source.get(KEPT).statusCode()).isEqualTo(500);
+        assertThat(source.delete("/3,01aaaaaaaa" + REPLICATE).statusCode())
+                .as("wrong cookie")
+                .isEqualTo(400);
+        assertThat(source.delete(KEPT + REPLICATE).statusCode()).isEqualTo(202);
     }
 
     private void tail(long since) {

@@ -12,6 +12,7 @@ import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.Cookie;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ServerAddress;
@@ -221,7 +222,7 @@ class ContentWriteTest {
         }
 
         @Override
-        public InputStream open(FileId id, long offset, long length) {
+        public InputStream open(FileId id, ExpectedChunk expected, long offset, long length) {
             throw new UnsupportedOperationException();
         }
 

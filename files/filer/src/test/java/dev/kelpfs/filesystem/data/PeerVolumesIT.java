@@ -8,6 +8,7 @@ import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.NewFile;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.PeerHttpSettings;
 import dev.kelpfs.filer.FilerCluster;
@@ -50,17 +51,19 @@ class PeerVolumesIT {
                 new StoredForm(content, false, false), new StoredForm(gzipped.toByteArray(), true, true)
             }) {
                 Assignment id = client.assign(Placement.DEFAULT, 1);
-                assertThat(volumes.open(id.id(), 0, 10))
+                assertThat(volumes.open(id.id(), ExpectedChunk.UNKNOWN, 0, 10))
                         .as("nothing is stored yet")
                         .isEmpty();
                 volumes.store(id, chunk, Await.MAX_TIMEOUT);
-                assertThat(volumes.open(id.id(), 0, content.length)
+                assertThat(volumes.open(id.id(), ExpectedChunk.UNKNOWN, 0, content.length)
                                 .orElseThrow()
                                 .readAllBytes())
                         .isEqualTo(content);
-                assertThat(volumes.open(id.id(), 99_000, 5000).orElseThrow().readAllBytes())
+                assertThat(volumes.open(id.id(), ExpectedChunk.UNKNOWN, 99_000, 5000)
+                                .orElseThrow()
+                                .readAllBytes())
                         .isEqualTo(Arrays.copyOfRange(content, 99_000, 100_000));
-                assertThat(volumes.open(id.id(), 0, 10 << 20))
+                assertThat(volumes.open(id.id(), ExpectedChunk.UNKNOWN, 0, 10 << 20))
                         .as("large reads are left to the client library")
                         .isEmpty();
             }

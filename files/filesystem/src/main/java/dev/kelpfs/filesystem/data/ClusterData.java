@@ -163,7 +163,7 @@ public record ClusterData(
         FileId old = ChunkIds.of(chunk)
                 .orElseThrow(() -> new IOException("\"" + chunk.getFileId() + "\" is not a valid file id"));
         byte[] content;
-        try (InputStream in = chunks.open(old, 0, Integer.MAX_VALUE)) {
+        try (InputStream in = chunks.open(old, ChunkStore.expected(chunk), 0, Integer.MAX_VALUE)) {
             content = in.readAllBytes();
         }
         FileId copy = chunks.put(new StoredForm(content, false, false), place);

@@ -1,5 +1,6 @@
 package dev.kelpfs.filesystem.data;
 
+import dev.kelpfs.chunks.ChunkStore;
 import dev.kelpfs.chunks.ReadsInProgress;
 import dev.kelpfs.chunks.VisibleChunks;
 import dev.kelpfs.chunks.VisibleChunks.Extent;
@@ -59,7 +60,13 @@ public record LocalContent(List<FileChunk> chunks, LocalVolumes local, ContentSo
                     extent.chunk().getCipherKey().isEmpty() ? ChunkIds.of(extent.chunk()) : Optional.empty();
             if (id.isEmpty()) continue;
             if (sent < extent.start()) fallback.writeTo(sink, sent, extent.start() - sent);
-            sent = extent.start() + local.send(id.get(), extent.offsetInChunk(), extent.length(), sink);
+            sent = extent.start()
+                    + local.send(
+                            id.get(),
+                            ChunkStore.expected(extent.chunk()),
+                            extent.offsetInChunk(),
+                            extent.length(),
+                            sink);
         }
         if (sent < end) fallback.writeTo(sink, sent, end - sent);
     }

@@ -6,6 +6,7 @@ import dev.kelpfs.chunks.ChunkStore;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Location;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.BlockingHandler;
@@ -85,9 +86,10 @@ public final class LocalVolumes {
      * @return the number of bytes sent: {@code length}, or 0 if the file cannot be read locally
      * @throws IOException if the sink failed or the read failed partway
      */
-    public long send(FileId id, long offset, long length, BodySink sink) throws IOException, InterruptedException {
+    public long send(FileId id, ExpectedChunk expected, long offset, long length, BodySink sink)
+            throws IOException, InterruptedException {
         if (isCorrupt(id)) return 0;
-        Optional<UncompressedContent> found = files.open(id, length);
+        Optional<UncompressedContent> found = files.open(id, expected, length);
         if (found.isEmpty()) return 0;
         CountingSink counting = new CountingSink(sink);
         try (UncompressedContent content = found.get()) {
@@ -105,11 +107,11 @@ public final class LocalVolumes {
     }
 
     /** Opens a byte range of a file, or returns empty if it cannot be read locally. */
-    Optional<InputStream> open(FileId id, long offset, long length) throws IOException {
+    Optional<InputStream> open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
         if (isCorrupt(id)) return Optional.empty();
         Optional<UncompressedContent> content;
         try {
-            content = files.open(id, length);
+            content = files.open(id, expected, length);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading " + id);

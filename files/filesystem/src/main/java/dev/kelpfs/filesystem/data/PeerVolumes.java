@@ -6,6 +6,7 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Location;
 import dev.kelpfs.client.UnresponsiveServers;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.BlockingHandler;
@@ -131,9 +132,9 @@ public final class PeerVolumes {
     /**
      * Reads a small byte range of a chunk into memory. Returns empty if the range is too large or the request failed.
      */
-    Optional<InputStream> open(FileId id, long offset, long length) throws IOException {
+    Optional<InputStream> open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
         if (length > MAX_READ_BYTES || needsMasterTokens) return Optional.empty();
-        Optional<PeerRequest> request = readRequest(id, cluster.locate(id.volume()));
+        Optional<PeerRequest> request = readRequest(id, expected, cluster.locate(id.volume()));
         if (request.isEmpty()) return Optional.empty();
         try (PeerResponse response =
                 peers.open(request.get().header("Range", "bytes=" + offset + "-" + (offset + length - 1)))) {
@@ -144,7 +145,7 @@ public final class PeerVolumes {
             if (e.kind() != PeerFailure.TIMEOUT) return Optional.empty();
             unresponsiveForReads.add(request.get().peer());
             // Ends once every replica has timed out.
-            return open(id, offset, length);
+            return open(id, expected, offset, length);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted while reading " + id);
@@ -154,13 +155,15 @@ public final class PeerVolumes {
     /**
      * Reads a whole chunk of at most 64 KiB on a request's event loop, without blocking.
      *
-     * @param responder builds the response and takes ownership of the data; returning empty defers to {@code fallback}
+     * @param responder builds the response and takes ownership of the data; returning empty defers to {@code fallback},
+     *     which it must do if the data does not have the chunk's length
      * @param fallback handles the request unless the first server returns the chunk
      */
     public void read(
             Exchange exchange, FileId id, Function<ByteBuf, Optional<Response>> responder, BlockingHandler fallback) {
-        Optional<PeerRequest> request =
-                needsMasterTokens ? Optional.empty() : readRequest(id, cluster.locateCached(id.volume()));
+        Optional<PeerRequest> request = needsMasterTokens
+                ? Optional.empty()
+                : readRequest(id, ExpectedChunk.UNKNOWN, cluster.locateCached(id.volume()));
         if (request.isEmpty()) {
             exchange.offload(fallback);
             return;
@@ -176,11 +179,11 @@ public final class PeerVolumes {
     }
 
     /** Returns the request for a chunk, or empty if none of its servers is responsive. */
-    private Optional<PeerRequest> readRequest(FileId id, List<Location> servers) {
+    private Optional<PeerRequest> readRequest(FileId id, ExpectedChunk expected, List<Location> servers) {
         if (servers.isEmpty()) return Optional.empty();
         String server = unresponsiveForReads.deprioritize(servers).getFirst().url();
         if (unresponsiveForReads.contains(server)) return Optional.empty();
-        PeerRequest request = PeerRequest.of(HttpMethod.GET, server, "/" + id + "?readDeleted=true")
+        PeerRequest request = PeerRequest.of(HttpMethod.GET, server, expected.addTo("/" + id + "?readDeleted=true"))
                 .withTimeout(servers.size() > 1 ? REPLICATED_READ_TIMEOUT : READ_TIMEOUT);
         if (!access.volumeReads().isSet()) return Optional.of(request);
         return Optional.of(

@@ -6,6 +6,7 @@ import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.client.UploadSteps;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
@@ -130,11 +131,12 @@ public final class RecordedChunkStore implements ChunkStore {
     }
 
     @Override
-    public InputStream open(FileId id, long offset, long length) throws IOException {
-        Optional<InputStream> fromLocal = local.isPresent() ? local.get().open(id, offset, length) : Optional.empty();
+    public InputStream open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
+        Optional<InputStream> fromLocal =
+                local.isPresent() ? local.get().open(id, expected, offset, length) : Optional.empty();
         if (fromLocal.isPresent()) return fromLocal.get();
-        Optional<InputStream> fromPeer = peers.open(id, offset, length);
-        return fromPeer.isPresent() ? fromPeer.get() : cluster.open(id, offset, length);
+        Optional<InputStream> fromPeer = peers.open(id, expected, offset, length);
+        return fromPeer.isPresent() ? fromPeer.get() : cluster.open(id, expected, offset, length);
     }
 
     /** Queues the chunks for deletion, which is retried until it succeeds. */

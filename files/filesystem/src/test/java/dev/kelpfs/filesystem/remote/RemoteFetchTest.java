@@ -11,6 +11,7 @@ import dev.kelpfs.chunks.WritePlan;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.Cookie;
+import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.VolumeId;
@@ -286,7 +287,7 @@ class RemoteFetchTest {
         }
 
         @Override
-        public InputStream open(FileId id, long offset, long length) {
+        public InputStream open(FileId id, ExpectedChunk expected, long offset, long length) {
             return new ByteArrayInputStream(stored.get(id), (int) offset, (int) length);
         }
 

@@ -155,7 +155,7 @@ final class ChunkReplicator implements AutoCloseable {
         byte[] stored = new byte[0];
         int maxBytes = (int) chunk.getSize() + SLACK_BYTES;
         if (chunk.getSize() > 0) {
-            try (InputStream in = from.open(id, 0, maxBytes)) {
+            try (InputStream in = from.open(id, ChunkStore.expected(chunk), 0, maxBytes)) {
                 stored = in.readNBytes(maxBytes);
             }
         }

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The position of one byte in a volume or shard file, whose lowest bit can be flipped and restored. */
-public record BitFlip(Path file, long offset, byte original) {
+/** The position of one byte in a volume or shard file, in which a bit can be flipped and restored. */
+public record BitFlip(Path file, long offset, byte original, int mask) {
     /** The erasure coding that this class supports. With few shards, failed reconstructions are quick. */
     public static final String RATIO = "2+1";
 
@@ -25,7 +25,7 @@ public record BitFlip(Path file, long offset, byte original) {
         for (Path directory : directories) {
             for (Path file : files(directory, volume, "dat|ec0[01]")) {
                 int offset = Files.readString(file, StandardCharsets.ISO_8859_1).lastIndexOf(pattern);
-                if (offset >= 0) found.add(new BitFlip(file, offset, content[at]));
+                if (offset >= 0) found.add(new BitFlip(file, offset, content[at], 1));
             }
         }
         if (found.isEmpty()) throw new AssertionError("the content is not in volume " + volume);
@@ -44,10 +44,10 @@ public record BitFlip(Path file, long offset, byte original) {
     public BitFlip inParity(List<Path> directories, String volume) throws IOException {
         List<Path> shards = new ArrayList<>();
         for (Path directory : directories) shards.addAll(files(directory, volume, "ec02"));
-        return new BitFlip(shards.getFirst(), offset + 1, Files.readAllBytes(shards.getFirst())[(int) offset + 1]);
+        return new BitFlip(shards.getFirst(), offset + 1, Files.readAllBytes(shards.getFirst())[(int) offset + 1], 1);
     }
 
-    private static List<Path> files(Path directory, String volume, String suffix) throws IOException {
+    static List<Path> files(Path directory, String volume, String suffix) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(
                             file -> file.getFileName().toString().matches("(.*_)?" + volume + "\\.(" + suffix + ")"))
@@ -56,7 +56,7 @@ public record BitFlip(Path file, long offset, byte original) {
     }
 
     public void apply() throws IOException {
-        write((byte) (original ^ 1));
+        write((byte) (original ^ mask));
     }
 
     public void undo() throws IOException {

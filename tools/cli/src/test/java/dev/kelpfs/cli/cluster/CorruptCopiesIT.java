@@ -1,6 +1,7 @@
 package dev.kelpfs.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.admin.backup.SavedCluster;
 import dev.kelpfs.admin.health.Problem.Check;
@@ -16,9 +17,13 @@ import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.volume.VolumeCopyRequest;
+import dev.kelpfs.wire.volume.VolumeServerGrpc;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -154,6 +159,47 @@ class CorruptCopiesIT {
                 }
                 ErasureCodingIT.shell(cluster, "lock; ec.scrub");
                 ErasureCodingIT.shell(cluster, decode);
+                ErasureCodingIT.shell(cluster, "fs.verify /");
+            }
+        }
+    }
+
+    @Test
+    void keepsIntactCopyWhenOthersAreCorrupt(TestDirectory directory) throws Exception {
+        try (InProcessCluster cluster = new InProcessCluster(directory, InProcessCluster.NO_REPAIR)) {
+            InProcessCluster.Node first = cluster.startServer("first", "r1");
+            try (FilerClient filer = BackupDirectory.connect(cluster)) {
+                StoredFile file = store(filer, "/file");
+                InProcessCluster.Node second = cluster.startServer("second", "r1");
+                String volume = " -volumeId=" + file.volume();
+                String copy = "lock; volume.copy -source=" + first.address() + " -target=" + second.address() + volume;
+                cluster.startStopped();
+                ErasureCodingIT.shell(cluster, copy);
+                ErasureCodingIT.shell(cluster, "lock; volume.mark -readonly -node=" + first.address() + volume);
+
+                // No read or scrub has found this corruption yet.
+                file.flipIn(List.of(first.data()));
+                VolumeCopyRequest replace = VolumeCopyRequest.newBuilder()
+                        .setVolumeId(file.chunk.volume().bits())
+                        .setSourceDataNode(first.grpc().withBothPorts())
+                        .build();
+                assertThatThrownBy(() -> VolumeServerGrpc.newBlockingStub(
+                                        cluster.channels().to(second.grpc()))
+                                .volumeCopy(replace)
+                                .forEachRemaining(_ -> {}))
+                        .hasMessageContaining("intact here");
+                ErasureCodingIT.shell(cluster, "lock; volume.delete -node=" + second.address() + volume);
+                ErasureCodingIT.shell(cluster, "fs.verify /");
+
+                // Nothing is appended to a replica whose last record is corrupt and is followed by unknown bytes.
+                ErasureCodingIT.shell(cluster, copy);
+                first.stop();
+                Files.write(file.flipIn(List.of(first.data())).file(), new byte[8], StandardOpenOption.APPEND);
+                cluster.startStopped();
+                assertThat(cluster.shell("lock; volume.delete -node=" + second.address() + volume)
+                                .err())
+                        .contains("corrupt in the other replicas");
+                ErasureCodingIT.shell(cluster, "lock; volume.delete -node=" + first.address() + volume);
                 ErasureCodingIT.shell(cluster, "fs.verify /");
             }
         }

@@ -7,6 +7,8 @@ import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.s3.S3Config;
@@ -14,18 +16,22 @@ import dev.kelpfs.s3.S3Keys;
 import dev.kelpfs.s3.S3Server;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.ServerSettings;
+import dev.kelpfs.sync.backup.Backup;
+import dev.kelpfs.sync.backup.LocalSink;
 import dev.kelpfs.sync.cluster.ClusterSync;
 import dev.kelpfs.sync.cluster.ClusterSync.Limits;
 import dev.kelpfs.sync.cluster.ClusterSync.Side;
 import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.sync.follow.ReportFiles;
 import dev.kelpfs.testkit.Await;
+import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.kms.TransitServer;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -33,6 +39,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
@@ -161,6 +168,43 @@ class SyncedBucketsIT {
                         .doesNotContain("gone", ".versions");
                 assertThat(b.send("GET", bucket + "/gone", "").statusCode()).isEqualTo(404);
             }
+        }
+    }
+
+    @Test
+    void syncAndBackupReportCorruptFileAndCopyNothingOfIt(TestDirectory backups) throws Exception {
+        byte[] content = new Seed(1).bytes(300_000);
+        a.sendOk("PUT", "/rotten", "");
+        Entry entry = a.filer
+                .data()
+                .store("/buckets/rotten/file", new ByteArrayInputStream(content), Entry.getDefaultInstance());
+        String volume = ChunkIds.of(entry.getChunks(0)).orElseThrow().volume().toString();
+        BitFlip flip = BitFlip.find(BitFlip.directories(a.cluster), volume, content, 200_000)
+                .getFirst();
+        flip.apply();
+        Backup.Options options = new Backup.Options(
+                "/buckets/rotten", List.of(), _ -> false, true, Optional.empty(), 0, Optional.empty(), false);
+        try (ClusterSync sync = follow("/buckets/rotten", false);
+                Backup backup = Backup.start(
+                        a.filer,
+                        new LocalSink(RealDisk.create(), backups.path()),
+                        options,
+                        InstantSource.system(),
+                        Ticker.system(),
+                        new SplittableRandom(1))) {
+            Await.until(
+                    "both report the file as failed",
+                    Await.MAX_TIMEOUT,
+                    () -> sync.status().getFirst().failed() == 1
+                            && backup.status().failed() == 1);
+            assertThat(b.filer.find("/buckets/rotten/file")).isEmpty();
+            assertThat(backups.resolve("file")).doesNotExist();
+            flip.undo();
+            Await.until(
+                    "both copy the restored file",
+                    Await.MAX_TIMEOUT,
+                    () -> b.filer.find("/buckets/rotten/file").isPresent() && Files.exists(backups.resolve("file")));
+            assertThat(backups.resolve("file")).hasBinaryContent(content);
         }
     }
 

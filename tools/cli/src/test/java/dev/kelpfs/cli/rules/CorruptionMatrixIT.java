@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.cli.cluster.BitFlip;
 import dev.kelpfs.cli.cluster.InProcessCluster;
 import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
+import dev.kelpfs.cli.cluster.StoredRecord;
+import dev.kelpfs.cli.cluster.StoredRecord.Field;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.real.RealDisk;
@@ -24,6 +26,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -31,9 +34,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Flips a bit in a stored file and reads it through every protocol. No wrong byte may arrive, not even before an error.
@@ -56,6 +63,20 @@ class CorruptionMatrixIT {
     private static TestDirectory directory;
     private static AllProtocolsCluster cluster;
     private static List<Path> directories;
+    private static NioAdapter nio;
+    private static List<ProtocolAdapter> protocols;
+
+    private enum Layout {
+        SINGLE("000"),
+        REPLICATED("011"),
+        CODED("000");
+
+        final String replication;
+
+        Layout(String replication) {
+            this.replication = replication;
+        }
+    }
 
     private record StoredFile(String path, FileId chunk, byte[] content) {
         String volume() {
@@ -85,11 +106,14 @@ class CorruptionMatrixIT {
         cluster = new AllProtocolsCluster(directory, RealDisk.create(), true);
         cluster.servers().startStopped();
         directories = BitFlip.directories(cluster.servers());
+        nio = new NioAdapter(cluster.servers().filer());
+        protocols = Stream.concat(cluster.protocols().stream(), Stream.of(nio)).toList();
     }
 
     @AfterAll
     static void stop() throws Exception {
         HTTP.close();
+        nio.close();
         cluster.close();
         directory.close();
     }
@@ -112,7 +136,7 @@ class CorruptionMatrixIT {
         assertThat(check.succeeded()).isFalse();
         assertThat(check.out()).contains(scrubbed.path).doesNotContain(intact.path);
 
-        for (ProtocolAdapter protocol : cluster.protocols()) {
+        for (ProtocolAdapter protocol : protocols) {
             if (protocol.unsupported().contains(Operation.COPY_OUT)) continue;
             assertThatThrownBy(() -> protocol.run(Operation.COPY_OUT, scrubbed.path, "/buckets/single/copy"))
                     .as("copy through " + protocol.name())
@@ -174,13 +198,83 @@ class CorruptionMatrixIT {
         }
     }
 
+    /** Flips the flags that decide how the data is interpreted, in the files whose content that would change. */
+    @ParameterizedTest
+    @CsvSource({"REPLICATED,true", "CODED,true", "SINGLE,false", "CODED,false"})
+    void contentSurvivesFlippedFlag(Layout layout, boolean hasChecksum) throws Exception {
+        String bucket = "flags-" + layout.ordinal() + "-" + hasChecksum;
+        assertThat(shell("s3.bucket.create -name=" + bucket).succeeded()).isTrue();
+        grow(bucket, layout.replication);
+        record Cell(Field field, Read read, List<StoredRecord> records) {}
+        List<Cell> cells = new ArrayList<>();
+        for (ProtocolAdapter protocol : protocols) {
+            Map<String, byte[]> files = Map.of(
+                    "compressed.txt", "a line of text\n".repeat(1000).getBytes(StandardCharsets.UTF_8),
+                    "small.gz", gzip(SEED.bytes(1000)),
+                    "large.gz", gzip(SEED.bytes(BYTES / 2)),
+                    "manifest.json", "{\"size\": 1000, \"chunks\": []}".getBytes(StandardCharsets.UTF_8));
+            for (Map.Entry<String, byte[]> each : files.entrySet()) {
+                String path = "/buckets/" + bucket + "/" + protocol.name().replace(' ', '-') + "-" + each.getKey();
+                FileId chunk = ChunkIds.of(upload(path, layout.replication, each.getValue())
+                                .getChunks(0))
+                        .orElseThrow();
+                List<StoredRecord> records = StoredRecord.find(directories, chunk);
+                assertThat(records.getLast().isGzip()).as(path).isEqualTo(path.endsWith(".txt"));
+                if (!hasChecksum) records.getLast().clearPadding();
+                Read read = new Read(
+                        protocol, false, 0, each.getValue().length, new StoredFile(path, chunk, each.getValue()));
+                cells.add(new Cell(path.endsWith(".json") ? Field.MANIFEST_FLAG : Field.GZIP_FLAG, read, records));
+            }
+        }
+        if (layout == Layout.CODED) encode(cells.stream().map(cell -> cell.read.file.chunk));
+        for (Cell cell : cells) {
+            List<BitFlip> flips = new ArrayList<>();
+            for (StoredRecord record : cell.records.subList(cell.records.size() / 2, cell.records.size()))
+                flips.add(record.flip(cell.field, directories));
+            for (BitFlip flip : flips) flip.apply();
+            assertThat(succeeds(cell.read)).as("%s succeeds", cell.read).isTrue();
+            if (layout == Layout.SINGLE) assertCopiesAreIntact(cell.read);
+            for (BitFlip flip : flips) flip.undo();
+        }
+    }
+
+    private static void assertCopiesAreIntact(Read read) throws Exception {
+        StoredFile file = read.file;
+        // This is how fs.mergeVolumes copies a chunk.
+        FileChunk chunk = cluster.filer()
+                .data()
+                .copyTo(file.path, cluster.filer().find(file.path).orElseThrow().getChunks(0), file.chunk.volume());
+        readFromEveryServer(new StoredFile(file.path, ChunkIds.of(chunk).orElseThrow(), file.content));
+        if (read.protocol.unsupported().contains(Operation.COPY_OUT)) return;
+        StoredFile copy = new StoredFile(file.path + "-copy", file.chunk, file.content);
+        read.protocol.run(Operation.COPY_OUT, file.path, copy.path);
+        assertThat(succeeds(new Read(read.protocol, false, 0, read.count, copy)))
+                .as(copy.path)
+                .isTrue();
+    }
+
+    private static void encode(Stream<FileId> files) throws Exception {
+        for (VolumeId volume : files.map(FileId::volume).distinct().toList()) {
+            ShellResult encoded = shell("lock; ec.encode -force -ratio=" + BitFlip.RATIO + " -volumeId=" + volume);
+            assertThat(encoded.succeeded()).as(encoded.err()).isTrue();
+        }
+    }
+
+    private static byte[] gzip(byte[] content) throws IOException {
+        ByteArrayOutputStream compressed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(compressed)) {
+            out.write(content);
+        }
+        return compressed.toByteArray();
+    }
+
     private static void failsUntilShardIsRestored(StoredFile file) throws Exception {
         BitFlip flip = file.flips(FLIPPED).getFirst();
         flip.inParity(directories, file.volume()).apply();
         flip.apply();
         assertThat(shell("lock; ec.scrub").succeeded()).isFalse();
         assertThat(shell("cluster.check").out()).contains(file.path);
-        for (ProtocolAdapter protocol : cluster.protocols())
+        for (ProtocolAdapter protocol : protocols)
             assertThat(succeeds(new Read(protocol, false, FLIPPED, 1, file)))
                     .as(protocol.name())
                     .isFalse();
@@ -196,17 +290,9 @@ class CorruptionMatrixIT {
     /** Stores a separate file for each cell, so that neither a repair nor a client's cache affects the next one. */
     private static List<Read> store(String bucket, String replication) throws Exception {
         assertThat(shell("s3.bucket.create -name=" + bucket).succeeded()).isTrue();
-        HttpRequest grow = HttpRequest.newBuilder(URI.create("http://"
-                        + cluster.servers().master() + "/vol/grow?count=1&collection=" + bucket + "&replication="
-                        + replication
-                        + (replication.equals("000")
-                                ? "&dataNode="
-                                        + cluster.servers().servers().getLast().address()
-                                : "")))
-                .build();
-        assertThat(HTTP.send(grow, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+        grow(bucket, replication);
         List<Read> reads = new ArrayList<>();
-        for (ProtocolAdapter protocol : cluster.protocols()) {
+        for (ProtocolAdapter protocol : protocols) {
             for (boolean wasRead : new boolean[] {false, true}) {
                 for (int count : new int[] {100, BYTES}) {
                     if (!ALL_CELLS && wasRead != (count == BYTES)) continue;
@@ -221,13 +307,7 @@ class CorruptionMatrixIT {
 
     private static StoredFile store(String path, String replication, int bytes) throws Exception {
         byte[] content = new Seed(SEED.value() + path.hashCode()).bytes(bytes);
-        HttpRequest put = HttpRequest.newBuilder(
-                        URI.create("http://" + cluster.servers().filer().http() + path + "?replication=" + replication))
-                .PUT(BodyPublishers.ofByteArray(content))
-                .build();
-        HttpAdapter.checkResponse(HTTP.send(put, BodyHandlers.ofString()));
-        Entry entry = cluster.filer().find(path).orElseThrow();
-        assertThat(entry.getChunksList()).hasSize(1);
+        Entry entry = upload(path, replication, content);
         FileChunk chunk = entry.getChunks(0);
         // The master may add volumes at any time. Keep each bucket in its first one, so that only that one is encoded.
         VolumeId assigned = ChunkIds.of(chunk).orElseThrow().volume();
@@ -241,6 +321,29 @@ class CorruptionMatrixIT {
                             .build());
         }
         return new StoredFile(path, ChunkIds.of(chunk).orElseThrow(), content);
+    }
+
+    private static void grow(String collection, String replication) throws Exception {
+        HttpRequest grow = HttpRequest.newBuilder(URI.create("http://"
+                        + cluster.servers().master() + "/vol/grow?count=1&collection=" + collection + "&replication="
+                        + replication
+                        + (replication.equals("000")
+                                ? "&dataNode="
+                                        + cluster.servers().servers().getLast().address()
+                                : "")))
+                .build();
+        assertThat(HTTP.send(grow, BodyHandlers.discarding()).statusCode()).isEqualTo(200);
+    }
+
+    private static Entry upload(String path, String replication, byte[] content) throws Exception {
+        HttpRequest put = HttpRequest.newBuilder(
+                        URI.create("http://" + cluster.servers().filer().http() + path + "?replication=" + replication))
+                .PUT(BodyPublishers.ofByteArray(content))
+                .build();
+        HttpAdapter.checkResponse(HTTP.send(put, BodyHandlers.ofString()));
+        Entry entry = cluster.filer().find(path).orElseThrow();
+        assertThat(entry.getChunksList()).hasSize(1);
+        return entry;
     }
 
     private static void prepare(Read read) throws Exception {
