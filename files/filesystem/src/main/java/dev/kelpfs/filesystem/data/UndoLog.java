@@ -70,6 +70,7 @@ final class UndoLog {
     /** The volumes whose sync has failed, with a description of each failure. */
     private final Map<VolumeId, String> failed = new ConcurrentHashMap<>();
 
+    private boolean hasLoggedFailure;
     private boolean hasReverted;
 
     UndoLog(EntryStore store, Optional<? extends Volumes> volumes) {
@@ -144,11 +145,10 @@ final class UndoLog {
     private void requireNoFailure() throws IOException {
         Optional<String> failure = failure();
         if (failure.isEmpty()) return;
-        if (!hasReverted) {
-            LOG.error("{}", SyncingStore.readOnlyMessage(failure.get()));
-            recover();
-            hasReverted = true;
-        }
+        if (!hasLoggedFailure) LOG.error("{}", SyncingStore.readOnlyMessage(failure.get()));
+        hasLoggedFailure = true;
+        if (!hasReverted) recover();
+        hasReverted = true;
         throw new IOException(SyncingStore.readOnlyMessage(failure.get()));
     }
 

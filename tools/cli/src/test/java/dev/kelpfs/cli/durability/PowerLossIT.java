@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -186,6 +187,31 @@ class PowerLossIT {
                 }
                 run.verify();
             }
+        }
+    }
+
+    @Test
+    void replacedDataIsDeletedOnlyOnceTheOverwriteIsDurable() throws Exception {
+        SplittableRandom random = Seed.announced("PowerLossIT deletion").random();
+        Ticker withoutPeriodicSync = new Ticker() {
+            @Override
+            public long nanos() {
+                return FAST.nanos();
+            }
+
+            @Override
+            public void sleep(Duration time) throws InterruptedException {
+                boolean isSync = Thread.currentThread().getName().equals("kelp-filer-checkpoint");
+                FAST.sleep(isSync ? Duration.ofDays(1) : time);
+            }
+        };
+        try (PowerLossRun run =
+                new PowerLossRun(RUNTIME, Layout.ONE_PROCESS, Durability.RELAXED, withoutPeriodicSync)) {
+            run.put(Protocol.FILER_WITH_FSYNC, "key", content(random));
+            run.put(Protocol.S3, "key", content(random));
+            run.stack().awaitDeletions();
+            run.losePower(disk -> writtenBack(disk, "/data0", NOTHING_SURVIVES));
+            run.verify();
         }
     }
 

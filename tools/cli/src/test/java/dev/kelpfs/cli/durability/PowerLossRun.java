@@ -176,8 +176,8 @@ final class PowerLossRun implements AutoCloseable {
 
     private static void verify(Stack stack, String key, List<Optional<ByteBuffer>> allowed, String context)
             throws IOException {
-        // The read through the gateway covers only one replica.
-        for (FileId chunk : stack.layout().replicas() > 1 ? stack.chunks(key) : List.<FileId>of()) {
+        // The read through the gateway covers only one replica, and succeeds on deleted data until it is vacuumed.
+        for (FileId chunk : stack.chunks(key)) {
             for (ServerAddress replica : stack.volumeServers()) {
                 assertThat(Protocol.send(replica, "GET", "/" + chunk, Protocol.NO_BODY)
                                 .status())
