@@ -1,10 +1,11 @@
-package dev.kelpfs.cli.configuration;
+package dev.kelpfs.cli.scaffold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.cli.FakeWorld;
 import dev.kelpfs.cli.command.ExitCode;
+import dev.kelpfs.cli.configuration.ConfigurationKeys;
 import dev.kelpfs.console.provider.ProviderLogin;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationDirectory;

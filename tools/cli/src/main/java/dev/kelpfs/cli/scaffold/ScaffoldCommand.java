@@ -1,4 +1,4 @@
-package dev.kelpfs.cli.configuration;
+package dev.kelpfs.cli.scaffold;
 
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.Invocation;
