@@ -159,6 +159,7 @@ enum RpcPermissions {
               ForgetServer always
               ChangeRepairs always
               UpdateFilerGroup always
+              PruneCollection always
             kelp_pb.Entries
               Modify large
               Store large

@@ -262,6 +262,11 @@ final class MasterEndpoints {
         public FilerGroupRecord updateFilerGroup(FilerGroupRecord record) throws IOException, InterruptedException {
             return leading().filerStores.updateGroup(record);
         }
+
+        @Override
+        public void pruneCollection(String collection) throws IOException, InterruptedException {
+            leading().collections.prune(collection);
+        }
     }
 
     private ClusterHealth health(HealthRequest request) {

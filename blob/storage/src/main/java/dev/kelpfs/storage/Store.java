@@ -389,9 +389,11 @@ public final class Store implements AutoCloseable {
             incoming.deleted(name -> name.id().equals(id));
             return new DeleteVolumeResult.NotFound();
         }
-        VolumeStats stats = mounted.stats();
-        long live = Math.max(0, stats.files() - stats.deleted());
-        if (onlyEmpty && live > 0) return new DeleteVolumeResult.NotEmpty(live);
+        // Check under the volume's write lock, or a concurrent write could be acknowledged and then deleted.
+        if (onlyEmpty && !mounted.unmountIf(stats -> stats.files() <= stats.deleted())) {
+            VolumeStats stats = mounted.stats();
+            return new DeleteVolumeResult.NotEmpty(Math.max(0, stats.files() - stats.deleted()));
+        }
         incoming.deleted(name -> name.id().equals(id));
         serving.remove(id);
         for (DataDirectory directory : directories) {

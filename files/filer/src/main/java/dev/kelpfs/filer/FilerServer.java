@@ -25,6 +25,7 @@ import dev.kelpfs.filer.replication.OtherFilers;
 import dev.kelpfs.filer.rpc.DigestCalls;
 import dev.kelpfs.filer.rpc.EntriesService;
 import dev.kelpfs.filer.rpc.EntryStreams;
+import dev.kelpfs.filer.rpc.FileLockRouter;
 import dev.kelpfs.filer.rpc.FilerGroupCalls;
 import dev.kelpfs.filer.rpc.FilerService;
 import dev.kelpfs.filesystem.LocalFiles;
@@ -65,6 +66,7 @@ import java.util.function.Supplier;
 public final class FilerServer {
     private static final long CHUNK_MEMORY_BYTES = 64 << 20;
     private static final Duration RETENTION_INTERVAL = Duration.ofHours(1);
+    private static final Duration LOCK_CLEANUP_INTERVAL = Duration.ofSeconds(5);
     private static final String NO_MESSAGES = "";
     private static final int MAJOR = 4;
     private static final int MINOR = 44;
@@ -244,6 +246,15 @@ public final class FilerServer {
                         port,
                         FilerRoutes.readOnly(parts),
                         options -> FilerRoutes.decorate(options, config.settings(), metrics)));
+        FileLockRouter fileLocks = new FileLockRouter(
+                group, namespace, log, server.channels(), environment.ticker(), environment.random());
+        server.addComponent(new PeriodicTask(
+                        "file lock cleanup",
+                        Thread.ofVirtual().name("kelp-filer-locks").factory(),
+                        environment.ticker(),
+                        LOCK_CLEANUP_INTERVAL,
+                        fileLocks::unmarkIfIdle)
+                .start());
         AtomicBoolean isStopping = new AtomicBoolean();
         FilerService.Parts service = new FilerService.Parts(
                 store,
@@ -251,8 +262,7 @@ public final class FilerServer {
                 namespace,
                 manifestWriter,
                 new NamedLocks(log, environment.clock(), environment.random()),
-                group,
-                server.channels(),
+                fileLocks,
                 client,
                 rules,
                 remote,

@@ -24,6 +24,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +50,22 @@ abstract class FileTreeContract {
 
     /** Returns the name of a directory that only this tree uses. */
     abstract String name();
+
+    /** Otherwise WebDAV and SFTP would keep allowing what a new bucket policy denies. */
+    @Test
+    void bucketCacheIsClearedBeforeTheNextRequest() throws IOException {
+        AtomicBoolean isCleared = new AtomicBoolean();
+        files().addBucketCache(() -> isCleared.set(true));
+        files().refreshCaches();
+        isCleared.set(false);
+
+        put(
+                files().buckets().child("cached-" + name()),
+                Entry.newBuilder().setIsDirectory(true).build());
+        files().refreshCaches();
+
+        assertThat(isCleared).isTrue();
+    }
 
     @Test
     void wormRuleProtectsCompleteFile() throws IOException {

@@ -41,11 +41,11 @@ final class Deletes {
         change.held.requireLink(current.get());
         guard.requireRemovable(path, current.get(), change);
         boolean isDirectory = EntryMode.isDirectory(current.get());
-        // A replicated namespace deletes the objects one by one instead of dropping the bucket's collection: the
-        // masters
-        // could not tell a deposed leader's late request from a current one, and would drop a recreated bucket.
-        boolean dropsCollection =
-                isDirectory && buckets.isBucket(path) && !change.isReplicated() && isOnlyOwner(path, current.get());
+        boolean isBucket = isDirectory && buckets.isBucket(path);
+        // A replicated namespace deletes the objects one by one and then the empty volumes: the masters could not tell
+        // a
+        // deposed leader's late request to drop the collection from a current one, and would drop a recreated bucket.
+        boolean dropsCollection = isBucket && !change.isReplicated() && isOnlyOwner(path, current.get());
         if (isDirectory) {
             if (!options.recursive() && !change.entries.isEmpty(path))
                 throw new NamespaceException(Reason.NOT_EMPTY, path);
@@ -60,6 +60,8 @@ final class Deletes {
         }
         remove(change, path, current.get(), options.deletesData(), options.origin());
         if (dropsCollection) change.steps().deleteCollection(path.name());
+        else if (isBucket && change.isReplicated() && !isShared(path, current.get()))
+            change.steps().pruneCollection(path.name());
     }
 
     /**
@@ -90,10 +92,14 @@ final class Deletes {
 
     /** Returns whether the bucket is the only user of its collection. */
     private boolean isOnlyOwner(EntryPath path, Entry bucket) {
-        return !BucketPaths.sharesCollection(bucket)
-                && !guard.hasCollection(path.name())
-                && !data.isDefaultCollection(path.name())
-                && data.isSoleNamespace();
+        return !isShared(path, bucket) && data.isSoleNamespace();
+    }
+
+    /** Returns whether other files of this namespace use the bucket's collection. */
+    private boolean isShared(EntryPath path, Entry bucket) {
+        return BucketPaths.sharesCollection(bucket)
+                || guard.hasCollection(path.name())
+                || data.isDefaultCollection(path.name());
     }
 
     /** Deletes the children of a directory that has no entry itself. Files can be stored without a parent entry. */

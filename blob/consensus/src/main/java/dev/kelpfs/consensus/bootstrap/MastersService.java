@@ -17,6 +17,8 @@ import dev.kelpfs.wire.kelp.JoinRequest;
 import dev.kelpfs.wire.kelp.JoinResponse;
 import dev.kelpfs.wire.kelp.LeaderView;
 import dev.kelpfs.wire.kelp.MastersGrpc.MastersImplBase;
+import dev.kelpfs.wire.kelp.PruneCollectionRequest;
+import dev.kelpfs.wire.kelp.PruneCollectionResponse;
 import dev.kelpfs.wire.kelp.WatchLeaderRequest;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -56,6 +58,9 @@ public final class MastersService extends MastersImplBase {
 
         /** Stores a filer group's record if it has the next version, and returns the current record. */
         FilerGroupRecord updateFilerGroup(FilerGroupRecord record) throws IOException, InterruptedException;
+
+        /** Deletes the empty volumes of a collection. */
+        void pruneCollection(String collection) throws IOException, InterruptedException;
     }
 
     /**
@@ -105,6 +110,15 @@ public final class MastersService extends MastersImplBase {
     @Override
     public void updateFilerGroup(FilerGroupRecord request, StreamObserver<FilerGroupRecord> responseObserver) {
         complete(responseObserver, () -> administration.updateFilerGroup(request));
+    }
+
+    @Override
+    public void pruneCollection(
+            PruneCollectionRequest request, StreamObserver<PruneCollectionResponse> responseObserver) {
+        complete(responseObserver, () -> {
+            administration.pruneCollection(request.getCollection());
+            return PruneCollectionResponse.getDefaultInstance();
+        });
     }
 
     @FunctionalInterface

@@ -3,8 +3,11 @@ package dev.kelpfs.master.collection;
 import dev.kelpfs.master.growth.VolumeGrower;
 import dev.kelpfs.master.topology.LiveTopology;
 import dev.kelpfs.master.topology.NodeLocation;
+import dev.kelpfs.master.topology.VolumeFilter;
+import dev.kelpfs.master.topology.VolumeView;
 import dev.kelpfs.master.volumeserver.VolumeServerCalls;
 import dev.kelpfs.wire.volume.DeleteCollectionRequest;
+import dev.kelpfs.wire.volume.VolumeDeleteRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +31,11 @@ public final class CollectionRemover {
 
     /** How long to wait for in-progress volume growth to stop. Exceeds the time needed to create one volume. */
     private static final long GROWTH_SECONDS = 60;
+
+    /** Bounds the wait for the heartbeats that report deleted volumes. */
+    private static final int REPORT_POLLS = 100;
+
+    private static final Duration REPORT_POLL_INTERVAL = Duration.ofMillis(50);
 
     /** The result of a deletion. */
     public sealed interface Result {
@@ -102,6 +110,51 @@ public final class CollectionRemover {
         } finally {
             grower.deletionEnded(collection);
         }
+    }
+
+    /**
+     * Deletes the volumes of a collection that have no files. Each server checks its replica atomically with deleting it.
+     *
+     * @throws IOException if a server that holds such volumes is unavailable
+     */
+    public void prune(String collection) throws IOException, InterruptedException {
+        if (collection.isEmpty()) throw new IOException("expected the name of a collection, received an empty one");
+        List<String> absent = absentHolders.apply(collection);
+        if (!absent.isEmpty())
+            throw new IOException("collection \"" + collection + "\" has volumes on disconnected servers: " + absent);
+        try {
+            if (!grower.cancelGrowth(collection, GROWTH_SECONDS))
+                throw new IOException("volumes of collection \"" + collection + "\" are still being created");
+            List<VolumeView> deleted = new ArrayList<>(topology.volumes(new VolumeFilter(collection, false, 0)));
+            deleted.removeIf(volume -> !deleteIfEmpty(volume));
+            // A layout that is still known when growth resumes would get new volumes.
+            for (int i = 0; i < REPORT_POLLS && deleted.stream().anyMatch(this::isListed); i++)
+                topology.changeSignal().await(topology.changeSignal().version(), REPORT_POLL_INTERVAL.toNanos());
+            topology.forgetCollection(collection);
+        } finally {
+            grower.deletionEnded(collection);
+        }
+    }
+
+    private boolean isListed(VolumeView volume) {
+        return !topology.volumes(new VolumeFilter("", false, volume.id().bits()))
+                .isEmpty();
+    }
+
+    private boolean deleteIfEmpty(VolumeView volume) {
+        VolumeDeleteRequest request = VolumeDeleteRequest.newBuilder()
+                .setVolumeId(volume.id().bits())
+                .setOnlyEmpty(true)
+                .build();
+        for (NodeLocation holder : volume.locations()) {
+            try {
+                servers.call(holder, DEADLINE, "failed to delete an empty volume", stub -> stub.volumeDelete(request));
+            } catch (IOException e) {
+                LOG.info("Keeping volume {}: {}", volume.id(), e.getMessage());
+                return false;
+            }
+        }
+        return true;
     }
 
     private Result removeWithoutGrowth(String collection) throws InterruptedException {

@@ -6,7 +6,6 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.filer.replication.FilerGroup;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
 import dev.kelpfs.namespace.Namespace;
@@ -19,7 +18,6 @@ import dev.kelpfs.namespace.rules.DefaultPlacement;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.rpc.ResponseTrailers;
-import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.filer.AppendToEntryRequest;
 import dev.kelpfs.wire.filer.AppendToEntryResponse;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
@@ -92,7 +90,6 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.stub.StreamObserver;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -102,7 +99,6 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     /**
      * The components and settings of the service.
      *
-     * @param group the filer's group, if it has an embedded store
      * @param listLimit the default listing limit
      * @param configuration the GetFilerConfiguration response
      * @param self this filer's address
@@ -115,8 +111,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
             Namespace namespace,
             ManifestWriter manifestWriter,
             NamedLocks locks,
-            Optional<FilerGroup> group,
-            RpcChannels channels,
+            FileLockRouter fileLocks,
             KelpClient client,
             Supplier<PathRules> rules,
             RemoteFiles remote,
@@ -154,7 +149,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
         this.subscriptions = new SubscriptionCalls(parts.log, parts.ticker, parts.self, parts.isStopping);
         this.values = new KeyValueCalls(parts.store, parts.log, parts.namespace.receipts());
         this.locks = new LockCalls(parts.locks);
-        this.fileLocks = new FileLockRouter(parts.group, parts.namespace, parts.channels, parts.ticker);
+        this.fileLocks = parts.fileLocks;
         this.log = parts.log;
         this.mounts = new MountRegistry(parts.ticker);
         this.client = parts.client;

@@ -32,6 +32,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -201,6 +202,33 @@ class MultiFilerIT {
     }
 
     @Test
+    void deletedBucketLeavesNoVolumesAndCanBeRecreated() throws Exception {
+        try (Server first = member("prune-1", "prune");
+                Server second = member("prune-2", "prune");
+                FilerClient one = client(first);
+                FilerClient two = client(second)) {
+            awaitMembers(second, 1, 1);
+            store(one, "/buckets/doomed/a", "first");
+            store(two, "/buckets/doomed/b", "second");
+            assertThat(volumeFiles("doomed")).isNotEmpty();
+
+            two.delete(DeleteEntryRequest.newBuilder()
+                    .setDirectory("/buckets")
+                    .setName("doomed")
+                    .setIsRecursive(true)
+                    .setIsDeleteData(true)
+                    .build());
+
+            Await.until(
+                    "the volumes are deleted",
+                    TIMEOUT,
+                    () -> volumeFiles("doomed").isEmpty());
+            store(two, "/buckets/doomed/a", "again");
+            assertThat(read(one, "/buckets/doomed/a")).isEqualTo("again");
+        }
+    }
+
+    @Test
     void cloneOfAStandaloneStoreIsRejectedWhileTheOriginalServes() throws Exception {
         try (Server original = member("original", "cloned");
                 FilerClient client = client(original)) {
@@ -216,6 +244,12 @@ class MultiFilerIT {
             assertThatThrownBy(() -> member("clone", "cloned"))
                     .hasMessageContaining("another copy of this metadata store");
         }
+    }
+
+    private static List<String> volumeFiles(String collection) throws IOException {
+        return RealDisk.create().list(directory.resolve("data")).stream()
+                .filter(name -> name.startsWith(collection + "_"))
+                .toList();
     }
 
     private static FilerGroupGrpc.FilerGroupBlockingStub group(ServerAddress filer) {

@@ -88,7 +88,6 @@ class ContentWriteTest {
                     namespace,
                     new ManifestWriter(namespace, writer, placement, false),
                     null,
-                    Optional.empty(),
                     null,
                     unusedClient,
                     () -> PathRules.NONE,

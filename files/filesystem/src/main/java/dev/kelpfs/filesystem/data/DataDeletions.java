@@ -192,22 +192,30 @@ public final class DataDeletions implements AutoCloseable {
         return true;
     }
 
-    /** Skips deleting a collection if its bucket has been recreated through another filer. */
+    /** Leaves a collection alone if its bucket has been recreated through another filer. */
     private List<DataDeletion> withoutBuckets(List<DataDeletion> deletions) throws IOException {
         List<DataDeletion> safe = new ArrayList<>();
         for (DataDeletion deletion : deletions) {
-            String name = deletion.getCollection();
-            boolean isUsed = !name.isEmpty()
-                    && store.find(buckets.child(name))
-                            .filter(EntryMode::isDirectory)
-                            .isPresent();
-            if (isUsed)
+            if (isBucket(deletion.getCollection())) {
                 LOG.warn(
                         "bucket {} was recreated on another filer; the deleted bucket's data remains in its volumes",
-                        name);
-            safe.add(isUsed ? deletion.toBuilder().clearCollection().build() : deletion);
+                        deletion.getCollection());
+                safe.add(deletion.toBuilder().clearCollection().build());
+            } else {
+                safe.add(
+                        isBucket(deletion.getEmptiedCollection())
+                                ? deletion.toBuilder().clearEmptiedCollection().build()
+                                : deletion);
+            }
         }
         return safe;
+    }
+
+    private boolean isBucket(String name) throws IOException {
+        return !name.isEmpty()
+                && store.find(buckets.child(name))
+                        .filter(EntryMode::isDirectory)
+                        .isPresent();
     }
 
     private void scheduleRetry(String reason) {

@@ -7,7 +7,10 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.DataDeletion;
+import dev.kelpfs.wire.kelp.MastersGrpc;
+import dev.kelpfs.wire.kelp.PruneCollectionRequest;
 import dev.kelpfs.wire.master.CollectionDeleteRequest;
+import io.grpc.Status;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -63,6 +66,12 @@ final class DataServers {
         }
         delete(plans, Plan::data, problems);
         delete(plans, Plan::manifestIds, problems);
+        boolean isDataGone = problems.stream().allMatch(Optional::isEmpty);
+        for (int i = 0; i < deletions.size(); i++) {
+            String emptied = deletions.get(i).getEmptiedCollection();
+            if (!emptied.isEmpty())
+                problems.set(i, isDataGone ? prune(emptied) : Optional.of("a deleted bucket may still have data"));
+        }
         return problems;
     }
 
@@ -96,6 +105,24 @@ final class DataServers {
     private boolean isDeleted(FileChunk manifest) throws IOException {
         Optional<FileId> id = ChunkIds.of(manifest);
         return id.isEmpty() || client.info(id.get()).isEmpty();
+    }
+
+    private Optional<String> prune(String collection) {
+        PruneCollectionRequest request =
+                PruneCollectionRequest.newBuilder().setCollection(collection).build();
+        try {
+            client.callLeader(
+                    "deletion of the empty volumes of collection " + collection,
+                    master -> MastersGrpc.newBlockingStub(master.getChannel())
+                            .withDeadline(master.getCallOptions().getDeadline())
+                            .pruneCollection(request));
+            return Optional.empty();
+        } catch (IOException e) {
+            // SeaweedFS masters cannot do this.
+            return Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED
+                    ? Optional.empty()
+                    : Optional.of(String.valueOf(e.getMessage()));
+        }
     }
 
     private void deleteCollection(String name) throws IOException {

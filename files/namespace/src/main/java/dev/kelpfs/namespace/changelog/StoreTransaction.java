@@ -224,6 +224,11 @@ public final class StoreTransaction {
         unneeded.add(DataDeletion.newBuilder().setCollection(name).build());
     }
 
+    /** Schedules the deletion of a collection's empty volumes, after the data deletions that were scheduled earlier. */
+    public void pruneCollection(String name) {
+        unneeded.add(DataDeletion.newBuilder().setEmptiedCollection(name).build());
+    }
+
     /** Returns the number of changes so far, which is used to commit large changes in batches. */
     public int size() {
         return changes.size();

@@ -45,6 +45,17 @@ public final class FileLocks {
         this.startNanos = startNanos;
     }
 
+    /** Creates a table whose predecessor had no locks. */
+    static FileLocks withoutGracePeriod(Ticker ticker) {
+        return new FileLocks(ticker, ticker.nanos() - GRACE_PERIOD.toNanos());
+    }
+
+    /** Returns whether the grace period is over and no lock is held. */
+    synchronized boolean isIdle() {
+        expireSessions();
+        return files.isEmpty() && ticker.since(startNanos).compareTo(GRACE_PERIOD) >= 0;
+    }
+
     /** The result of a lock request. */
     public sealed interface Result {
         record Granted() implements Result {}

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -119,6 +120,29 @@ class LocksTest {
         seconds.addAndGet(15);
 
         assertThat(locks.lock("f", range(2, WRITE, 0, 9))).isInstanceOf(Result.Granted.class);
+    }
+
+    @Test
+    void successorHasAGracePeriodOnlyIfLocksWereHeld() throws IOException {
+        ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
+        FileLockTable first = new FileLockTable(log, ticker(), 1, ticker().nanos());
+        FileLockTable rival = new FileLockTable(log, ticker(), 2, ticker().nanos());
+        assertThat(lock(first, 1)).containsInstanceOf(Result.Granted.class);
+        assertThat(lock(rival, 2)).isEmpty();
+        seconds.addAndGet(5);
+        first.unmarkIfIdle();
+
+        FileLockTable second = new FileLockTable(log, ticker(), 3, ticker().nanos());
+        assertThat(lock(second, 2)).containsInstanceOf(Result.RetryLater.class);
+        seconds.addAndGet(10);
+        second.unmarkIfIdle();
+
+        assertThat(lock(new FileLockTable(log, ticker(), 4, ticker().nanos()), 2))
+                .containsInstanceOf(Result.Granted.class);
+    }
+
+    private static Optional<Result> lock(FileLockTable table, long session) throws IOException {
+        return table.use(true, locks -> locks.lock("f", range(session, WRITE, 0, 9)));
     }
 
     private FileLocks started() {
