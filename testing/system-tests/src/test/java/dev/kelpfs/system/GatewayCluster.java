@@ -94,6 +94,19 @@ final class GatewayCluster implements AutoCloseable {
         database.ifPresent(shared -> shared.setFlow(node.machine, outbound, inbound));
     }
 
+    /**
+     * Ends a partition that has dropped bytes. Its connections are reset, because nothing retransmits those bytes, and
+     * both ends of an unfinished handshake would wait for each other.
+     */
+    void reconnect(Node node) {
+        for (Node other : others(node)) {
+            network.refuse(node.machine.number(), other.machine.number());
+            network.refuse(other.machine.number(), node.machine.number());
+        }
+        network.heal();
+        database.ifPresent(shared -> shared.reconnect(node.machine));
+    }
+
     /** Returns how far a node's clock is ahead of this one, to within a few seconds. */
     Duration skew(Node node) throws IOException, InterruptedException {
         String date = http.get(node.s3() + "/readyz").header("Date");

@@ -191,7 +191,8 @@ class LinearizabilityIT {
         switch (nemesis) {
             case KILL, RESTART, WIPE -> cluster.start(node);
             case PAUSE -> node.machine().resume();
-            case ISOLATE, STALL, DROP_OUTBOUND, DROP_INBOUND -> cluster.setFlow(node, Flow.PASS, Flow.PASS);
+            case STALL -> cluster.setFlow(node, Flow.PASS, Flow.PASS);
+            case ISOLATE, DROP_OUTBOUND, DROP_INBOUND -> cluster.reconnect(node);
             case CLOCK_AHEAD, CLOCK_BEHIND -> {}
         }
     }

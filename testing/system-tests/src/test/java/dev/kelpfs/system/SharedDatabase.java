@@ -113,6 +113,11 @@ final class SharedDatabase implements AutoCloseable {
         proxy.toSender(inbound);
     }
 
+    void reconnect(Machine machine) {
+        setFlow(machine, Flow.PASS, Flow.PASS);
+        proxies.get(machine.number()).cut();
+    }
+
     @Override
     public void close() {
         proxies.values().forEach(TcpProxy::close);
