@@ -201,6 +201,7 @@ final class FilerCalls implements AutoCloseable {
                     if (!hasNoResponse(e.getStatus())) {
                         outage.end();
                         FilerException rejected = FilerException.of(operation, filer, e, paths);
+                        if (rejected.reason() == Reason.REJECTED) choice.suspect(index);
                         throw attempts.isInDoubt ? rejected.afterUnansweredAttempt() : rejected;
                     }
                     attempts.isInDoubt |= !ConnectFailures.isUnsent(e.getStatus());
@@ -241,7 +242,7 @@ final class FilerCalls implements AutoCloseable {
                 .withDeadlineAfter(options.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    static boolean hasNoResponse(Status status) {
+    private static boolean hasNoResponse(Status status) {
         return status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.DEADLINE_EXCEEDED;
     }
 

@@ -3,35 +3,40 @@ package dev.kelpfs.filerclient;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.filer.LookupDirectoryEntryRequest;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * Chooses the filer that requests go to first, and moves them away from one that is paused, cut off or without a quorum.
- * A slow request alone proves nothing, so its filer is probed. If it does not respond and another filer does, its
+ * Chooses the filer that requests go to first, and moves them away from one that is paused, cut off, or without its quorum or database.
+ * A slow or failed request alone proves nothing, so its filer is probed. If it does not respond and another filer does, its
  * connection is closed, which makes the waiting requests fail over. Thread-safe.
  */
 final class FilerChoice implements AutoCloseable {
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
     private static final long PROBE_TIMEOUT_MILLIS = 1_500;
 
-    /** Needs a quorum, like any other read. */
-    private static final LookupDirectoryEntryRequest PROBE =
-            LookupDirectoryEntryRequest.newBuilder().setDirectory("/").build();
+    /** Reads the store, and so needs the quorum or the database. */
+    private static final LookupDirectoryEntryRequest PROBE = LookupDirectoryEntryRequest.newBuilder()
+            .setDirectory("/")
+            .setName("etc")
+            .build();
 
     private final List<ServerAddress> filers;
     private final RpcChannels channels;
     private final AtomicIntegerArray waiting;
     private final AtomicLongArray responses;
+    private final Set<Integer> suspects = ConcurrentHashMap.newKeySet();
 
     /** Each filer's number of responses at the last check, or -1 if no request was waiting for it then. */
     private final long[] checkedResponses;
@@ -74,12 +79,17 @@ final class FilerChoice implements AutoCloseable {
         preferred = filer;
     }
 
+    /** Notes an error that may be the filer's fault rather than the request's. */
+    void suspect(int filer) {
+        suspects.add(filer);
+    }
+
     private void check() {
         for (int filer = 0; filer < filers.size(); filer++) {
             long now = waiting.get(filer) > 0 ? responses.get(filer) : -1;
             boolean isStalled = now >= 0 && now == checkedResponses[filer];
             checkedResponses[filer] = now;
-            if (isStalled && !responds(filer)) leave(filer);
+            if ((suspects.remove(filer) || isStalled) && !responds(filer)) leave(filer);
         }
     }
 
@@ -100,8 +110,7 @@ final class FilerChoice implements AutoCloseable {
                     .lookupDirectoryEntry(PROBE);
             return true;
         } catch (StatusRuntimeException e) {
-            // The call is cancelled when the client is closed.
-            return !FilerCalls.hasNoResponse(e.getStatus()) && e.getStatus().getCode() != Status.Code.CANCELLED;
+            return ErrorCode.of(e, List.of("/etc")) == ErrorCode.ENTRY_NOT_FOUND;
         }
     }
 

@@ -15,6 +15,9 @@ import dev.kelpfs.testkit.net.TcpProxy;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.LookupDirectoryEntryRequest;
+import dev.kelpfs.wire.filer.LookupDirectoryEntryResponse;
+import dev.kelpfs.wire.filer.SeaweedFilerGrpc;
 import dev.kelpfs.wire.filer.UpdateEntryRequest;
 import dev.kelpfs.wire.kelp.ConditionalCreate;
 import dev.kelpfs.wire.kelp.ConditionalRename;
@@ -23,6 +26,10 @@ import dev.kelpfs.wire.kelp.ContentWrite;
 import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRefusal;
+import io.grpc.Grpc;
+import io.grpc.InsecureServerCredentials;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -230,6 +237,32 @@ class LostResponseIT {
             client.create(file("silent", "data"));
 
             assertThat(content("/silent")).isEqualTo("data");
+        }
+    }
+
+    @Test
+    void requestsMoveAwayFromAFilerThatHasLostItsDatabase() throws Exception {
+        io.grpc.Server broken = Grpc.newServerBuilderForPort(0, InsecureServerCredentials.create())
+                .addService(new SeaweedFilerGrpc.SeaweedFilerImplBase() {
+                    @Override
+                    public void lookupDirectoryEntry(
+                            LookupDirectoryEntryRequest request,
+                            StreamObserver<LookupDirectoryEntryResponse> response) {
+                        response.onError(Status.UNKNOWN
+                                .withDescription("filer metadata store failed")
+                                .asException());
+                    }
+                })
+                .build()
+                .start();
+        try (FilerClient client = FilerClient.connect(
+                FilerClientOptions.of(new ServerAddress("127.0.0.1", 1, broken.getPort()), second.address()))) {
+            Await.until(
+                    "another filer responds",
+                    Await.MAX_TIMEOUT,
+                    () -> client.find("/missing").isEmpty());
+        } finally {
+            broken.shutdownNow();
         }
     }
 

@@ -9,6 +9,7 @@ import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.Flow;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
@@ -127,7 +128,11 @@ class LinearizabilityIT {
                 .map(Node::filer)
                 .collect(Collectors.joining(","));
         return MountedDirectory.startAt(
-                "mount", directory, filers, cluster.network().javaOptionOutside());
+                "mount",
+                directory,
+                filers,
+                cluster.network().javaOptionOutside(),
+                "-cacheDirWrite=" + Files.createDirectory(directory.resolve("spool")));
     }
 
     /** Runs the workload with a defect between one client and its gateway, until the checker reports a violation. */
