@@ -34,6 +34,7 @@
     <module>files/entry</module>
     <module>files/chunks</module>
     <module>files/filer-client</module>
+    <module>files/fs</module>
     <module>files/remote</module>
     <module>files/remote-clouds</module>
     <module>files/store-redis</module>
@@ -235,6 +236,7 @@
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-entry</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-chunks</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-fs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote-clouds</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-consensus</artifactId><version>${project.version}</version></dependency>

@@ -24,6 +24,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-chunks</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-entry</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-fs</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-namespace</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote</artifactId></dependency>

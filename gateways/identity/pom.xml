@@ -16,6 +16,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-wire</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-content</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-entry</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-fs</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>com.nimbusds</groupId><artifactId>nimbus-jose-jwt</artifactId></dependency>

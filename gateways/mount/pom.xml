@@ -17,6 +17,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-disk</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-client</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-entry</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-fs</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-chunks</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

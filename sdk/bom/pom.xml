@@ -22,6 +22,7 @@
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-fs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-nio</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-clients</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-embedded</artifactId><version>${project.version}</version></dependency>

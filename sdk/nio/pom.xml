@@ -23,8 +23,10 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-wire</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-client</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-entry</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-fs</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-chunks</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-cluster</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.lucene</groupId><artifactId>lucene-core</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -166,7 +166,6 @@ enum RpcPermissions {
               Assign
               Create large
               Rename large
-              Write large
               Transact large
               Versions
               Resolve

@@ -82,16 +82,20 @@ final class ChunkContents {
     /** Reads an entire chunk of unknown length. */
     byte[] readAll(FileChunk chunk, int maxBytes) throws IOException {
         byte[] stored = read(idOf(chunk), maxBytes);
-        return chunk.getCipherKey().isEmpty() ? stored : decode(chunk, stored, maxBytes);
+        byte[] content = chunk.getCipherKey().isEmpty() ? stored : decode(chunk, stored, maxBytes + 1);
+        if (content.length > maxBytes)
+            throw new IOException("chunk " + chunk.getFileId() + " inflates to more than " + maxBytes + " bytes");
+        return content;
     }
 
     private InputStream decrypted(FileChunk chunk, long offset, long length) throws IOException {
-        byte[] content = decode(chunk, read(idOf(chunk), (int) chunk.getSize() + SLACK_BYTES), chunk.getSize());
+        // The stored chunk is longer than declared if its file was truncated.
+        byte[] content = decode(chunk, read(idOf(chunk), MAX_ENCRYPTED_BYTES + SLACK_BYTES), (int) chunk.getSize());
         int from = (int) Math.min(offset, content.length);
         return new ByteArrayInputStream(content, from, (int) Math.min(length, content.length - from));
     }
 
-    private static byte[] decode(FileChunk chunk, byte[] stored, long maxBytes) throws IOException {
+    private static byte[] decode(FileChunk chunk, byte[] stored, int maxBytes) throws IOException {
         try {
             byte[] content = ChunkCipher.decrypt(stored, chunk.getCipherKey().toByteArray());
             return chunk.getIsCompressed() ? Compression.inflate(content, maxBytes) : content;

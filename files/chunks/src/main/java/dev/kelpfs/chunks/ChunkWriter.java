@@ -101,6 +101,11 @@ public final class ChunkWriter {
         return ContentCommit.run(write(in, plan), content -> discard(content.chunks()), preparation, step);
     }
 
+    /** Returns a reader for the manifests in this writer's store. */
+    public ChunkManifests manifests() {
+        return new ChunkManifests(store);
+    }
+
     /** Deletes the data of chunks that no entry references. */
     public void discard(Collection<FileChunk> chunks) {
         List<FileId> ids =

@@ -46,16 +46,13 @@ final class Compression {
     }
 
     /**
-     * Inflates gzip data.
+     * Inflates gzip data, up to a number of bytes.
      *
-     * @throws IOException if the data is not gzip or inflates to more than {@code maxBytes} bytes
+     * @throws IOException if the data is not gzip
      */
-    static byte[] inflate(byte[] compressed, long maxBytes) throws IOException {
+    static byte[] inflate(byte[] compressed, int maxBytes) throws IOException {
         try (InputStream uncompressed = new GZIPInputStream(new ByteArrayInputStream(compressed), BUFFER_BYTES)) {
-            byte[] content = uncompressed.readNBytes((int) Math.min(maxBytes, Integer.MAX_VALUE - 8));
-            if (uncompressed.read() >= 0)
-                throw new IOException("gzip data inflates to more than " + maxBytes + " bytes");
-            return content;
+            return uncompressed.readNBytes(maxBytes);
         }
     }
 

@@ -1,5 +1,9 @@
 package dev.kelpfs.entry;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
 /**
  * The absolute path of a file or directory, such as {@code /pictures/cat.jpg}. Validated once, on creation: each name
  * is 1 to {@value #MAX_NAME_BYTES} bytes of UTF-8, is neither {@code .} nor {@code ..}, and contains no slash or NUL.
@@ -101,9 +105,23 @@ public final class EntryPath implements Comparable<EntryPath> {
         return isBelow(directory) && text.lastIndexOf('/') == (directory.isRoot() ? 0 : directory.text.length());
     }
 
+    /** Returns the paths that lead from a directory down to this one: without the directory, and with this path. */
+    public List<EntryPath> stepsFrom(EntryPath directory) {
+        List<EntryPath> steps = new ArrayList<>();
+        for (EntryPath at = this; at.isBelow(directory); at = at.parent()) steps.add(at);
+        Collections.reverse(steps);
+        return steps;
+    }
+
+    /** Returns whether this path is the directory or one of its descendants. */
+    public boolean isWithin(EntryPath directory) {
+        return equals(directory) || isBelow(directory);
+    }
+
     /** Returns this path after renaming {@code from}, which is this path or an ancestor, to {@code to}. */
     public EntryPath moved(EntryPath from, EntryPath to) {
-        return new EntryPath(to.text + text.substring(from.text.length()));
+        String rest = text.substring(from.text.length());
+        return new EntryPath(to.isRoot() && !rest.isEmpty() ? rest : to.text + rest);
     }
 
     /** Validates a name and returns its length in UTF-8 bytes. */

@@ -9,7 +9,6 @@ import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc.SeaweedFilerBlockingStub;
 import dev.kelpfs.wire.kelp.ConditionalCreate;
 import dev.kelpfs.wire.kelp.ConditionalRename;
-import dev.kelpfs.wire.kelp.ContentWrite;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
 import dev.kelpfs.wire.kelp.EntriesGrpc.EntriesStub;
 import dev.kelpfs.wire.kelp.EntryModification;
@@ -57,14 +56,6 @@ public final class ConditionalChanges {
                 "rename of " + request.getFrom() + " to " + request.getTo(),
                 (filer, address, id) ->
                         entries(filer).rename(request.toBuilder().setId(id).build()));
-    }
-
-    /** Appends data to a file that has a single writer. */
-    public EntryOutcome write(ContentWrite request) throws FilerException {
-        return change(
-                "write to " + request.getPath(),
-                (filer, address, id) ->
-                        entries(filer).write(request.toBuilder().setId(id).build()));
     }
 
     /** Partially updates a file or directory. */

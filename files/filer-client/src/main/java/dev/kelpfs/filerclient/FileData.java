@@ -35,6 +35,7 @@ import java.io.InputStream;
 import java.security.SecureRandom;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -92,7 +93,12 @@ public final class FileData implements AutoCloseable {
             int end = Math.toIntExact(offset + length);
             return entry.getContent().substring((int) offset, end).newInput();
         }
-        return cluster().reader.open(entry.getChunksList(), offset, length);
+        return open(entry.getChunksList(), offset, length);
+    }
+
+    /** Like {@link #open(Entry, long, long)}, for a list of chunks. */
+    public InputStream open(List<FileChunk> chunks, long offset, long length) throws IOException {
+        return cluster().reader.open(chunks, offset, length);
     }
 
     /** Stores a whole file, placed according to the filer's rules. */
@@ -155,18 +161,21 @@ public final class FileData implements AutoCloseable {
             ContentCommit.Preparation<P> preparation,
             ContentCommit.Step<P, T, IOException> step)
             throws IOException {
+        return new ChunkWriter(chunks(path), memory, threads, random)
+                .write(content, plan(path, spec), preparation, step);
+    }
+
+    private WritePlan plan(String path, WriteSpec spec) throws IOException {
         Cluster now = cluster();
         int chunkBytes = spec.chunkBytes() > 0
                 ? spec.chunkBytes()
                 : options.chunkBytes() > 0 ? options.chunkBytes() : Math.max(1, now.settings.getMaxMb()) << 20;
-        WritePlan plan = WritePlan.of(placement(spec), spec.modifiedNanos() > 0 ? spec.modifiedNanos() : nowNanos())
+        return WritePlan.of(placement(spec), spec.modifiedNanos() > 0 ? spec.modifiedNanos() : nowNanos())
                 .at(spec.offset())
                 .expecting(spec.expectedBytes())
                 .inliningBelow(inlineBelowBytes(path, spec))
                 .withFormat(new WritePlan.Format(
                         chunkBytes, spec.mime(), encrypts(now), spec.synced().orElse(false)));
-        ChunkStore placed = new PlacedChunkStore(filer, now.client, now.chunks, path);
-        return new ChunkWriter(placed, memory, threads, random).write(content, plan, preparation, step);
     }
 
     /** Returns the placement requested by the writer. The filer applies the path rules when it assigns a file id. */
@@ -223,42 +232,28 @@ public final class FileData implements AutoCloseable {
     }
 
     /**
-     * Stores bytes as a single chunk that no entry references yet. The chunk is not compressed, since a volume server
-     * would have to inflate all of it for every range read.
+     * Stores bytes as a single chunk that no entry references yet.
      *
      * @param path the file the chunk belongs to
      * @param content must not be modified until this method returns
+     */
+    public FileChunk write(String path, byte[] content, WriteSpec spec) throws IOException {
+        return new ChunkWriter(chunks(path), memory, threads, random).write(content, plan(path, spec));
+    }
+
+    /**
+     * Like {@link #write(String, byte[], WriteSpec)}, without compression.
+     *
      * @param offset offset of the bytes in the file
      * @param placement empty fields are determined by the filer's path rules
      * @param synced whether to acknowledge only once the data is on disk on all replicas
      */
     public FileChunk write(String path, byte[] content, long offset, Placement placement, boolean synced)
             throws IOException {
-        Cluster now = cluster();
-        WritePlan plan = WritePlan.of(placement, nowNanos())
+        WriteSpec spec = WriteSpec.of(WriteSpec.NOT_COMPRESSED, content.length)
                 .at(offset)
-                .withFormat(new WritePlan.Format(
-                        Math.max(1, content.length), WriteSpec.NOT_COMPRESSED, encrypts(now), synced));
-        return new ChunkWriter(new PlacedChunkStore(filer, now.client, now.chunks, path), memory, threads, random)
-                .write(content, plan);
-    }
-
-    /**
-     * Flushes all data written to the given volumes to disk on every replica, by issuing one small synced write per
-     * volume.
-     *
-     * <p>Source: docs/storage.md, Guarantees.
-     *
-     * @param path a file with data in those volumes
-     * @throws IOException if a volume no longer accepts writes
-     */
-    public void sync(String path, Collection<VolumeId> volumes) throws IOException {
-        Cluster now = cluster();
-        for (VolumeId volume : volumes) {
-            ChunkStore volumeStore = new VolumeChunkStore(filer, now.client, now.chunks, path, volume);
-            volumeStore.discard(
-                    List.of(volumeStore.put(new ChunkStore.StoredForm(new byte[1], false, true), Placement.DEFAULT)));
-        }
+                .placed(Place.of(placement));
+        return write(path, content, spec.withTtl(placement.ttl()).withSync(Optional.of(synced)));
     }
 
     /**

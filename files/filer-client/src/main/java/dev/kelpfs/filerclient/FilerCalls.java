@@ -100,7 +100,26 @@ final class FilerCalls implements AutoCloseable {
             Change<A> change,
             Function<EntryOutcome, A> recovered)
             throws FilerException {
-        return send(operation, paths, new ChangeAttempts<>(operation, withoutIds, change, recovered).attempts);
+        ChangeAttempts<A> sending = new ChangeAttempts<>(operation, withoutIds, change, recovered);
+        try {
+            return send(operation, paths, sending.attempts);
+        } catch (FilerException e) {
+            Unanswered lost = sending.unanswered;
+            if (lost != null && !e.changedNothing()) {
+                e.setDoubt(new FilerException.Doubt() {
+                    @Override
+                    public boolean isResolvable() {
+                        return lost.session.isResolvable();
+                    }
+
+                    @Override
+                    public Optional<EntryOutcome> resolve() throws FilerException {
+                        return call(operation, (filer, address) -> sending.resolve(filer, lost));
+                    }
+                });
+            }
+            throw e;
+        }
     }
 
     /** The attempts at one request. */

@@ -46,6 +46,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -112,6 +113,11 @@ public final class FilerClient implements AutoCloseable {
         return data;
     }
 
+    /** Returns daemon threads for background requests, which end when this client is closed. */
+    public Executor threads() {
+        return threads;
+    }
+
     /** Returns the filer's configuration. */
     public GetFilerConfigurationResponse configuration() throws FilerException {
         return calls.call(
@@ -176,6 +182,16 @@ public final class FilerClient implements AutoCloseable {
                 (filer, address) -> entries(filer.withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS))
                         .versions(request)
                         .getVersionsList());
+    }
+
+    /** Returns an iterator over a directory, which is empty if the directory does not exist. */
+    public Listing list(String directory) {
+        return list(directory, "");
+    }
+
+    /** Like {@link #list(String)}, but only for the names with a prefix. */
+    public Listing list(String directory, String prefix) {
+        return new Listing((after, limit) -> list(directory, after, prefix, limit), "", Listing.MAX_PAGE_SIZE);
     }
 
     /**

@@ -5,10 +5,13 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.wire.filer.FilerError;
+import dev.kelpfs.wire.kelp.EntryOutcome;
+import dev.kelpfs.wire.kelp.EntryRefusal;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown when a request to an in-process or remote filer fails. The message describes the request and the reason. */
@@ -46,6 +49,16 @@ public final class FilerException extends IOException implements Rejection {
     private final Reason reason;
     private final String explanation;
     private final boolean isAfterUnansweredAttempt;
+    private transient @Nullable Doubt doubt;
+
+    /** A change that failed without a known outcome, which a filer can decide once one responds again. */
+    public interface Doubt {
+        /** Returns false once the filers may have forgotten the change, which takes hours. */
+        boolean isResolvable();
+
+        /** Returns the change's outcome if it was committed, or empty if it was not and never will be. */
+        Optional<EntryOutcome> resolve() throws FilerException;
+    }
 
     /** Creates an exception for a rejected request, using the filer's message verbatim. */
     public FilerException(Reason reason, String message) {
@@ -86,6 +99,38 @@ public final class FilerException extends IOException implements Rejection {
      */
     FilerException afterUnansweredAttempt() {
         return new FilerException(this);
+    }
+
+    /**
+     * Returns the outcome of a change that the filer accepted.
+     *
+     * @throws FilerException if the filer rejected it
+     */
+    public static EntryOutcome requireAccepted(EntryOutcome outcome) throws FilerException {
+        if (outcome.getRefusal() == EntryRefusal.ENTRY_ACCEPTED) return outcome;
+        Reason reason = switch (outcome.getRefusal()) {
+            case ENTRY_NOT_FOUND -> Reason.NOT_FOUND;
+            case ENTRY_EXISTS -> Reason.ALREADY_EXISTS;
+            case ENTRY_IS_FILE -> Reason.IS_FILE;
+            case ENTRY_IS_DIRECTORY -> Reason.IS_DIRECTORY;
+            case ENTRY_NOT_EMPTY -> Reason.NOT_EMPTY;
+            case ENTRY_HAS_OTHER_WRITER -> Reason.PRECONDITION_FAILED;
+            case ENTRY_NAME_TOO_LONG -> Reason.NAME_TOO_LONG;
+            case ENTRY_READ_ONLY -> Reason.READ_ONLY;
+            case ENTRY_WRITE_ONCE -> Reason.WRITE_ONCE;
+            case ENTRY_BUSY -> Reason.BUSY;
+            default -> Reason.REJECTED;
+        };
+        throw new FilerException(reason, outcome.getReason());
+    }
+
+    /** Returns the means to learn the outcome later, if this is a change of unknown outcome. */
+    public Optional<Doubt> doubt() {
+        return Optional.ofNullable(doubt);
+    }
+
+    void setDoubt(Doubt value) {
+        doubt = value;
     }
 
     public Reason reason() {

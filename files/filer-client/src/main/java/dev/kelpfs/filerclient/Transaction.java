@@ -3,7 +3,6 @@ package dev.kelpfs.filerclient;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
-import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRemoval;
 import dev.kelpfs.wire.kelp.ListedRange;
 import dev.kelpfs.wire.kelp.LockedPaths;
@@ -141,26 +140,10 @@ public final class Transaction {
         TransactionResponse response = event.response;
         if (response == null) throw event.end.asRuntimeException();
         if (response.getResponseCase() == ResponseCase.RESTARTED) throw new Restarted();
-        if (response.getResponseCase() == ResponseCase.OUTCOME) requireAccepted(response.getOutcome());
+        if (response.getResponseCase() == ResponseCase.OUTCOME) FilerException.requireAccepted(response.getOutcome());
         if (response.getResponseCase() == expected) return response;
         throw new FilerException(
                 Reason.REJECTED, "unexpected filer response " + response.getResponseCase() + ", expected " + expected);
-    }
-
-    private static void requireAccepted(EntryOutcome outcome) throws FilerException {
-        switch (outcome.getRefusal()) {
-            case ENTRY_ACCEPTED -> {}
-            case ENTRY_NOT_FOUND -> throw new FilerException(Reason.NOT_FOUND, outcome.getReason());
-            case ENTRY_EXISTS -> throw new FilerException(Reason.ALREADY_EXISTS, outcome.getReason());
-            case ENTRY_IS_FILE -> throw new FilerException(Reason.IS_FILE, outcome.getReason());
-            case ENTRY_IS_DIRECTORY -> throw new FilerException(Reason.IS_DIRECTORY, outcome.getReason());
-            case ENTRY_NOT_EMPTY -> throw new FilerException(Reason.NOT_EMPTY, outcome.getReason());
-            case ENTRY_NAME_TOO_LONG -> throw new FilerException(Reason.NAME_TOO_LONG, outcome.getReason());
-            case ENTRY_READ_ONLY -> throw new FilerException(Reason.READ_ONLY, outcome.getReason());
-            case ENTRY_WRITE_ONCE -> throw new FilerException(Reason.WRITE_ONCE, outcome.getReason());
-            case ENTRY_BUSY -> throw new FilerException(Reason.BUSY, outcome.getReason());
-            default -> throw new FilerException(Reason.REJECTED, outcome.getReason());
-        }
     }
 
     /** Looks up and locks an entry. */

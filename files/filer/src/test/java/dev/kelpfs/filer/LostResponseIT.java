@@ -1,12 +1,19 @@
 package dev.kelpfs.filer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
+import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.fs.BlockPool;
+import dev.kelpfs.fs.FilerFiles;
+import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
@@ -22,7 +29,6 @@ import dev.kelpfs.wire.filer.UpdateEntryRequest;
 import dev.kelpfs.wire.kelp.ConditionalCreate;
 import dev.kelpfs.wire.kelp.ConditionalRename;
 import dev.kelpfs.wire.kelp.ContentPiece;
-import dev.kelpfs.wire.kelp.ContentWrite;
 import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRefusal;
@@ -33,6 +39,9 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -164,16 +173,16 @@ class LostResponseIT {
                 .setContent(ByteString.copyFromUtf8("12345"))
                 .build();
 
-        ContentWrite write = ContentWrite.newBuilder()
+        EntryModification write = EntryModification.newBuilder()
                 .setPath("/log")
                 .setWriter(WRITER)
-                .setPiece(piece)
-                .setLast(true)
+                .addPieces(piece)
+                .setComplete(true)
                 .build();
-        assertThat(withLostResponse(client -> client.conditionally().write(write), () -> size("/log") == 5)
-                        .getStored()
-                        .getSize())
-                .isEqualTo(5);
+        assertThat(withLostResponse(client -> client.conditionally().modify(write), () -> size("/log") == 5)
+                        .getEntry()
+                        .getExtendedMap())
+                .isEmpty();
 
         EntryModification append = EntryModification.newBuilder()
                 .setPath("/log")
@@ -312,5 +321,40 @@ class LostResponseIT {
 
     private static long size(String path) throws IOException {
         return EntryContent.size(other.find(path).orElseThrow());
+    }
+
+    /** The client gives up before a filer responds again, so only the open file can prevent a second append. */
+    @Test
+    void retriedCommitDoesNotAppendTwice() throws Exception {
+        other.create(file("retried", ""));
+        EntryPath path = EntryPath.parse("/retried");
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                TcpProxy proxy = proxy();
+                FilerClient client = FilerClient.connect(FilerClientOptions.of(new ServerAddress(
+                                "127.0.0.1", 1, proxy.address().getPort()))
+                        .withRetryTimeout(Duration.ZERO))) {
+            FilerFiles files = new FilerFiles(client, List.of());
+            WriteSpec data = WriteSpec.of(WriteSpec.NOT_COMPRESSED, -1).withChunksOf(1 << 20);
+            OpenFile file = new OpenFile(
+                    files,
+                    new OpenFile.Settings(data, 1, threads, InstantSource.system()),
+                    () -> path,
+                    files.find(path).orElseThrow(),
+                    BlockPool.forOneFile());
+            file.append(ByteBuffer.allocate(5));
+            proxy.toSender(Flow.DROP);
+            Future<Boolean> commit = threads.submit(() -> file.commit(path, false));
+            Await.until("the append has taken effect", Await.MAX_TIMEOUT, () -> size("/retried") == 5);
+            proxy.cut();
+            assertThat(catchThrowable(commit::get)).hasCauseInstanceOf(FilerException.class);
+            proxy.toSender(Flow.PASS);
+
+            Await.until(
+                    "the retry succeeds",
+                    Await.MAX_TIMEOUT,
+                    () -> catchThrowable(() -> file.commit(path, false)) == null);
+
+            assertThat(size("/retried")).isEqualTo(5);
+        }
     }
 }

@@ -13,6 +13,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -91,7 +92,7 @@ abstract class FileTreeContract {
                         .putExtended("Seaweed-X-Amz-Object-Lock-Mode", ByteString.copyFromUtf8("GOVERNANCE"))
                         .putExtended("Seaweed-X-Amz-Retention-Until-Date", ByteString.copyFromUtf8("99999999999"))
                         .build());
-        FileTree.Step<EntryPath> deletion = changes -> {
+        Changes.Step<EntryPath> deletion = changes -> {
             changes.delete(path);
             return path;
         };

@@ -3,21 +3,26 @@ package dev.kelpfs.filesystem;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
-import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.FilerCluster;
-import dev.kelpfs.filesystem.open.OpenFile;
+import dev.kelpfs.fs.BlockPool;
+import dev.kelpfs.fs.OpenFile;
+import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.filer.FileChunkManifest;
 import dev.kelpfs.wire.filer.FuseAttributes;
+import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.time.InstantSource;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
@@ -45,17 +50,17 @@ class OpenFileIT {
         }
 
         @Override
-        public WrittenContent store(EntryPath path, InputStream content, WriteSpec terms) throws IOException {
+        public FileChunk storeChunk(EntryPath path, byte[] content, WriteSpec terms) throws IOException {
             if (piecesToFail > 0) {
                 piecesToFail--;
                 throw new IOException("no volume server responds");
             }
-            return super.store(path, content, terms);
+            return super.storeChunk(path, content, terms);
         }
 
         @Override
-        public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
-            T result = super.change(paths, step);
+        public Entry modify(EntryPath path, EntryModification.Builder change) throws IOException {
+            Entry result = super.modify(path, change);
             if (!dropsResponse) return result;
             dropsResponse = false;
             throw new IOException("connection lost before the response arrived");
@@ -77,23 +82,25 @@ class OpenFileIT {
     }
 
     private OpenFile open() throws IOException {
-        return OpenFile.existing(
-                files, InstantSource.system(), PATH, files.find(PATH).orElseThrow());
+        OpenFile.Settings settings = new OpenFile.Settings(
+                WriteSpec.of("", -1).withChunksOf(PIECE_BYTES), 2, Thread::startVirtualThread, InstantSource.system());
+        return new OpenFile(
+                files,
+                settings,
+                () -> PATH,
+                files.find(PATH).orElse(Entry.getDefaultInstance()),
+                BlockPool.forOneFile());
     }
 
     private void store(String text) throws IOException {
-        OpenFile file = OpenFile.create(
-                files,
-                InstantSource.system(),
-                PATH,
-                FuseAttributes.newBuilder().setFileMode(0644).build());
-        file.truncate(0);
+        OpenFile file = open();
+        file.replace(FuseAttributes.newBuilder().setFileMode(0644).build());
         write(file, text.getBytes(UTF_8), 0);
-        file.commit();
+        file.commit(PATH, false);
     }
 
     private static void write(OpenFile file, byte[] bytes, long offset) throws IOException {
-        file.write(bytes, 0, bytes.length, offset);
+        file.write(offset, ByteBuffer.wrap(bytes));
     }
 
     private String content() throws IOException {
@@ -107,19 +114,38 @@ class OpenFileIT {
 
     /** Regression test: the new content was committed with a hole in it. */
     @Test
-    void commitFailsAfterLostPiece() throws Exception {
+    void failedUploadIsReportedAndRetried() throws Exception {
         store("the old content");
         OpenFile file = open();
-        file.truncate(0);
+        file.resize(0);
         files.piecesToFail = 1;
-        assertThatThrownBy(() -> {
-                    for (int i = 0; i < 5; i++) write(file, new byte[PIECE_BYTES], (long) i * PIECE_BYTES);
-                    file.commit();
-                })
-                .hasMessageContaining("no volume server responds");
-        assertThatThrownBy(file::commit).hasMessageContaining("no volume server responds");
-        file.discard();
+        write(file, "a".repeat(PIECE_BYTES).getBytes(UTF_8), 0);
+        Await.until(
+                "a later write reports the failure",
+                Await.MAX_TIMEOUT,
+                () -> catchThrowable(() -> write(file, new byte[] {'b'}, PIECE_BYTES)) != null);
         assertThat(content()).isEqualTo("the old content");
+        file.commit(PATH, false);
+        assertThat(content().startsWith("a".repeat(PIECE_BYTES))).isTrue();
+    }
+
+    @Test
+    void truncatesInsideManifest() throws Exception {
+        store("");
+        FileChunk chunk = files.storeChunk(PATH, "0123456789".getBytes(UTF_8), WriteSpec.of("", 10));
+        byte[] list = FileChunkManifest.newBuilder().addChunks(chunk).build().toByteArray();
+        FileChunk manifest = files.storeChunk(PATH, list, WriteSpec.of("", list.length)).toBuilder()
+                .setIsChunkManifest(true)
+                .setSize(10)
+                .build();
+        files.modify(PATH, EntryModification.newBuilder().addChunks(manifest));
+        OpenFile file = open();
+        file.resize(4);
+        file.resize(6);
+        ByteBuffer preview = ByteBuffer.allocate(6);
+        file.read(0, 6).copyTo(preview);
+        file.commit(PATH, false);
+        assertThat(content()).isEqualTo("0123\0\0").isEqualTo(new String(preview.array(), UTF_8));
     }
 
     @Test
@@ -127,11 +153,11 @@ class OpenFileIT {
         store("0123456789");
         OpenFile reader = open();
         OpenFile other = open();
-        other.truncate(3);
+        other.resize(3);
         other.change(attributes -> attributes.setFileMode(0600));
-        other.commit();
+        other.commit(PATH, false);
         reader.change(attributes -> attributes.setUid(7));
-        reader.commit();
+        reader.commit(PATH, false);
         assertThat(content()).isEqualTo("012");
         FuseAttributes attributes = files.find(PATH).orElseThrow().getAttributes();
         assertThat(List.of(attributes.getFileMode(), attributes.getUid())).containsExactly(0600, 7);
@@ -145,7 +171,7 @@ class OpenFileIT {
         reader.refresh(files.find(PATH).orElseThrow());
         assertThat(reader.size()).isEqualTo(10);
         byte[] read = new byte[10];
-        assertThat(reader.read(read, 0, read.length, 0)).isEqualTo(10);
+        assertThat(reader.read(0, read.length).copyTo(ByteBuffer.wrap(read))).isEqualTo(10);
         assertThat(new String(read, UTF_8)).isEqualTo("much newer");
     }
 
@@ -153,11 +179,11 @@ class OpenFileIT {
     void keepsDataIfCommitOutcomeIsUnknown() throws Exception {
         store("old");
         OpenFile file = open();
-        file.truncate(0);
+        file.resize(0);
         write(file, "new".getBytes(UTF_8), 0);
         files.dropsResponse = true;
-        assertThatThrownBy(file::commit).hasMessageContaining("before the response arrived");
-        file.discard();
+        assertThatThrownBy(() -> file.commit(PATH, false)).hasMessageContaining("before the response arrived");
+        file.close();
         assertThat(content()).isEqualTo("new");
     }
 
@@ -175,9 +201,9 @@ class OpenFileIT {
             return PATH;
         });
         OpenFile file = open();
-        file.truncate(0);
+        file.resize(0);
         write(file, "pa".getBytes(UTF_8), 0);
-        file.commitAs(part);
+        file.completeAs(part);
         assertThat(content()).isEqualTo("whole");
         assertThat(files.find(part).orElseThrow().getHardLinkId()).isEmpty();
     }

@@ -2,7 +2,7 @@ package dev.kelpfs.filesystem;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.filesystem.FileTree.Changes;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;

@@ -1,10 +1,12 @@
 package dev.kelpfs.filesystem;
 
-import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.fs.Changes.Step;
+import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
@@ -14,15 +16,19 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 
 /**
- * A gateway's view of the files in a cluster. Thread-safe. Calls block for a bounded time, except while waiting on
- * client I/O.
- *
- * <p>All methods throw {@link IOException} if the filer or volume servers fail, and a
- * {@link dev.kelpfs.filerclient.FilerException} with the reason if the filer rejects the request.
+ * The file API, plus what only servers need: buckets, response bodies, change events and cached settings. Thread-safe.
  */
-public interface FileTree extends EntryLookup {
+public interface FileTree extends FileApi, EntryLookup {
+    // Both supertypes declare these two. Unless they are redeclared, javac 25 fails on lambda arguments.
+    @Override
+    Optional<Entry> find(EntryPath path) throws IOException;
+
+    @Override
+    void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException;
+
     /** Returns the parent directory of all buckets. */
     EntryPath buckets();
 
@@ -34,49 +40,6 @@ public interface FileTree extends EntryLookup {
         refreshCaches();
         return request.call();
     }
-
-    /** A transaction over several entries. Confined to the thread that runs the {@link Step}. */
-    interface Changes {
-        /** Looks up an entry and locks it until the transaction ends. */
-        Optional<Entry> find(EntryPath path) throws IOException;
-
-        /** Returns whether the directory is empty, and locks it until the transaction ends. */
-        boolean isEmpty(EntryPath directory) throws IOException;
-
-        /**
-         * Creates or replaces an entry, creating parent directories as needed. Data referenced only by the old entry is
-         * deleted. A file with new content is marked complete, after which path rules may write-protect it.
-         */
-        void put(EntryPath path, Entry entry) throws IOException;
-
-        /**
-         * Stores an incomplete entry, such as an upload part, which can later be modified or deleted regardless of path
-         * rules.
-         */
-        void putUnfinished(EntryPath path, Entry entry) throws IOException;
-
-        /** Deletes an entry if it exists; directories are deleted recursively. */
-        void delete(EntryPath path) throws IOException;
-
-        /** Deletes an entry but keeps its data, because another entry uses it. */
-        void deleteKeepingData(EntryPath path) throws IOException;
-    }
-
-    /**
-     * The body of a transaction. It may run more than once, so it must have no other side effects. If it throws,
-     * nothing is changed.
-     */
-    @FunctionalInterface
-    interface Step<T> {
-        T run(Changes changes) throws IOException;
-    }
-
-    /**
-     * Applies several changes atomically.
-     *
-     * @param paths the paths to lock up front; the step may lock more
-     */
-    <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException;
 
     /**
      * Like {@link #change}, but allows bypassing GOVERNANCE-mode Object Lock. Only for S3 gateways, which authorize the
@@ -91,35 +54,10 @@ public interface FileTree extends EntryLookup {
     void rename(EntryPath from, EntryPath to) throws IOException;
 
     /**
-     * Writes a file: stores its content, then runs the step that creates its entry, usually through {@link #change}. If
-     * the entry is rejected, the content is deleted.
-     *
-     * @param path the file's path, whose rules apply to the data
-     * @param content read to the end by the calling thread; the caller closes it
-     * @param preparation validates the content once it is fully stored
-     */
-    <P, T> T write(
-            EntryPath path,
-            InputStream content,
-            WriteSpec spec,
-            ContentCommit.Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step)
-            throws IOException;
-
-    /**
      * Stores one part of a multipart file, whose entry is written later. If writing the entry fails, the caller must
      * {@link #discard} the part.
      */
     WrittenContent store(EntryPath path, InputStream content, WriteSpec spec) throws IOException;
-
-    /** Deletes data that no entry references. */
-    void discard(Collection<FileChunk> unused) throws IOException;
-
-    /** Returns the entry, caching remote-only content in the cluster first. */
-    Entry fetch(EntryPath path, Entry entry) throws IOException;
-
-    /** Opens a byte range of chunked content. */
-    InputStream open(List<FileChunk> chunks, long offset, long length) throws IOException;
 
     /** Wraps a chunk list in a {@link ContentSource} for use as a response body. */
     default ContentSource content(List<FileChunk> chunks, long bytes) {

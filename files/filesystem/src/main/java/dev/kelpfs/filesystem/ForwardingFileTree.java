@@ -6,8 +6,10 @@ import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.fs.Changes.Step;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -128,5 +130,20 @@ public abstract class ForwardingFileTree implements FileTree {
     @Override
     public void refreshCaches() throws IOException {
         files.refreshCaches();
+    }
+
+    @Override
+    public void rename(EntryPath from, EntryPath to, boolean replaces) throws IOException {
+        files.rename(from, to, replaces);
+    }
+
+    @Override
+    public Entry modify(EntryPath path, EntryModification.Builder change) throws IOException {
+        return files.modify(path, change);
+    }
+
+    @Override
+    public FileChunk storeChunk(EntryPath path, byte[] content, WriteSpec spec) throws IOException {
+        return files.storeChunk(path, content, spec);
     }
 }

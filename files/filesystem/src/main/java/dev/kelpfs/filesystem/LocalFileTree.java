@@ -5,19 +5,26 @@ import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filesystem.data.LocalContent;
+import dev.kelpfs.filesystem.data.Modifications;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
+import dev.kelpfs.fs.Changes;
+import dev.kelpfs.fs.Changes.Step;
 import dev.kelpfs.namespace.DeleteOptions;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
+import dev.kelpfs.namespace.Precondition;
 import dev.kelpfs.namespace.RenameOptions;
 import dev.kelpfs.namespace.WriteOptions;
+import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.subscription.Subscription;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -176,12 +183,38 @@ public final class LocalFileTree implements FileTree {
 
     @Override
     public void rename(EntryPath from, EntryPath to) throws IOException {
+        rename(from, to, RenameOptions.DEFAULT);
+    }
+
+    @Override
+    public void rename(EntryPath from, EntryPath to, boolean replaces) throws IOException {
+        rename(from, to, new RenameOptions(replaces, false, Precondition.NONE, Origin.LOCAL));
+    }
+
+    private void rename(EntryPath from, EntryPath to, RenameOptions options) throws IOException {
         MemoryReads.requireBlockingAllowed();
         try {
-            files.namespace().rename(from, to, RenameOptions.DEFAULT);
+            files.namespace().rename(from, to, options);
         } catch (NamespaceException e) {
             throw failure(e);
         }
+    }
+
+    @Override
+    public Entry modify(EntryPath path, EntryModification.Builder change) throws IOException {
+        MemoryReads.requireBlockingAllowed();
+        try {
+            Modifications modifications = new Modifications(files.namespace(), files.manifestWriter(), files.writer());
+            return ChunkIds.withText(modifications.modify(path, change.build()));
+        } catch (NamespaceException e) {
+            throw failure(e);
+        }
+    }
+
+    @Override
+    public FileChunk storeChunk(EntryPath path, byte[] content, WriteSpec spec) throws IOException {
+        MemoryReads.requireBlockingAllowed();
+        return files.writer().store(path, content, spec);
     }
 
     @Override

@@ -1,20 +1,20 @@
 package dev.kelpfs.filesystem;
 
-import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.filerclient.Transaction;
+import dev.kelpfs.fs.Changes.Step;
+import dev.kelpfs.fs.FilerFiles;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
 import java.io.IOException;
@@ -25,15 +25,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A {@link FileTree} backed by a filer in another process. */
-public final class RemoteFileTree implements FileTree, AutoCloseable {
+public final class RemoteFileTree extends FilerFiles implements FileTree, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RemoteFileTree.class);
-    private static final int INITIAL_PAGE_SIZE = 16;
-    private static final int MAX_PAGE_SIZE = 1024;
     /** Number of attempts to reach a filer at startup. Each attempt lasts up to the client's retry timeout. */
     private static final int START_ATTEMPTS = 4;
     /** How long a cache check waits for one filer. Short, so that requests soon move away from a silent filer. */
@@ -49,6 +46,7 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     private final GatewayCaches caches;
 
     private RemoteFileTree(FilerClient filer, GetFilerConfigurationResponse settings) {
+        super(filer, List.of());
         this.filer = filer;
         this.caches = new GatewayCaches(directories -> filer.directoryVersions(directories, CHECK_TIMEOUT));
         this.buckets = EntryPath.parse(settings.getDirBuckets());
@@ -117,71 +115,19 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     }
 
     @Override
-    public void list(EntryPath directory, NameRange range, Predicate<Entry> visitor) throws IOException {
-        if (range.inclusive() && !range.from().isEmpty() && range.from().startsWith(range.prefix())) {
-            Optional<Entry> first = find(directory.child(range.from()));
-            if (first.isPresent() && !visitor.test(first.get())) return;
-        }
-        String after = range.from();
-        for (int limit = INITIAL_PAGE_SIZE; ; limit = Math.min(MAX_PAGE_SIZE, limit * 8)) {
-            List<Entry> page = running.isBound()
-                    ? running.get().list(directory.toString(), after, range.prefix(), limit)
-                    : filer.list(directory.toString(), after, range.prefix(), limit);
-            for (Entry entry : page) {
-                if (!visitor.test(entry)) return;
-            }
-            if (page.size() < limit) return;
-            after = page.getLast().getName();
-        }
-    }
-
-    private record RemoteChanges(Transaction transaction) implements Changes {
-        @Override
-        public Optional<Entry> find(EntryPath path) throws IOException {
-            return transaction.find(path.toString());
-        }
-
-        @Override
-        public boolean isEmpty(EntryPath directory) throws IOException {
-            return transaction.isEmpty(directory.toString());
-        }
-
-        @Override
-        public void put(EntryPath path, Entry entry) {
-            transaction.put(path.toString(), entry);
-        }
-
-        @Override
-        public void putUnfinished(EntryPath path, Entry entry) {
-            transaction.putUnfinished(path.toString(), entry);
-        }
-
-        @Override
-        public void delete(EntryPath path) {
-            transaction.delete(path.toString(), false);
-        }
-
-        @Override
-        public void deleteKeepingData(EntryPath path) {
-            transaction.delete(path.toString(), true);
-        }
-    }
-
-    @Override
-    public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
-        return filer.conditionally()
-                .transact(paths.stream().map(EntryPath::toString).toList(), transaction -> run(step, transaction));
-    }
-
-    @Override
     public <T> T changeObjects(Collection<EntryPath> paths, Step<T> step) throws IOException {
-        return filer.conditionally()
-                .transactObjects(
-                        paths.stream().map(EntryPath::toString).toList(), transaction -> run(step, transaction));
+        return filer.conditionally().transactObjects(texts(paths), transaction -> run(step, transaction));
     }
 
-    private <T> T run(Step<T> step, Transaction transaction) throws IOException {
-        return ScopedValue.where(running, transaction).call(() -> step.run(new RemoteChanges(transaction)));
+    @Override
+    protected <T> T run(Step<T> step, Transaction transaction) throws IOException {
+        return ScopedValue.where(running, transaction).call(() -> super.run(step, transaction));
+    }
+
+    @Override
+    public Listing.Pages pages(EntryPath directory, String prefix) {
+        if (!running.isBound()) return super.pages(directory, prefix);
+        return (after, limit) -> running.get().list(directory.toString(), after, prefix, limit);
     }
 
     @Override
@@ -190,34 +136,8 @@ public final class RemoteFileTree implements FileTree, AutoCloseable {
     }
 
     @Override
-    public <P, T> T write(
-            EntryPath path,
-            InputStream content,
-            WriteSpec spec,
-            ContentCommit.Preparation<P> preparation,
-            ContentCommit.Step<P, T, IOException> step)
-            throws IOException {
-        return filer.data().write(path.toString(), content, spec, preparation, step);
-    }
-
-    @Override
     public WrittenContent store(EntryPath path, InputStream content, WriteSpec spec) throws IOException {
         return write(path, content, spec, written -> written, written -> written);
-    }
-
-    @Override
-    public void discard(Collection<FileChunk> unused) throws IOException {
-        filer.data().discard(unused);
-    }
-
-    @Override
-    public Entry fetch(EntryPath path, Entry entry) throws IOException {
-        return filer.withContent(path.toString(), entry);
-    }
-
-    @Override
-    public InputStream open(List<FileChunk> chunks, long offset, long length) throws IOException {
-        return filer.data().open(Entry.newBuilder().addAllChunks(chunks).build(), offset, length);
     }
 
     @Override

@@ -1,9 +1,10 @@
 package dev.kelpfs.hadoop;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.kelp.EntryOutcome;
-import java.io.FileNotFoundException;
+import dev.kelpfs.wire.filer.StatisticsResponse;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -14,13 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.hadoop.conf.Configuration;
 import org.apache.hadoop.fs.CommonPathCapabilities;
-import org.apache.hadoop.fs.FileAlreadyExistsException;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.FileSystem;
 import org.apache.hadoop.fs.FsStatus;
-import org.apache.hadoop.fs.ParentNotDirectoryException;
 import org.apache.hadoop.fs.Path;
-import org.apache.hadoop.fs.PathIsNotEmptyDirectoryException;
 import org.apache.hadoop.fs.XAttrSetFlag;
 import org.apache.hadoop.fs.impl.PathCapabilitiesSupport;
 import org.apache.hadoop.fs.permission.FsPermission;
@@ -171,7 +169,8 @@ abstract class AttributeFileSystem extends FileSystem {
     @Override
     public FsStatus getStatus(@Nullable Path path) throws IOException {
         statistics.incrementReadOps(1);
-        return filer().space();
+        StatisticsResponse all = filer().client().statistics();
+        return new FsStatus(all.getTotalSize(), all.getUsedSize(), Math.max(0, all.getTotalSize() - all.getUsedSize()));
     }
 
     @Override
@@ -196,10 +195,23 @@ abstract class AttributeFileSystem extends FileSystem {
         return getConf().get("dfs.checksum.combine.mode", "").equalsIgnoreCase("COMPOSITE_CRC");
     }
 
-    /** Atomically modifies an existing entry. */
-    final Entry edit(Path path, FileEdits.Edit edit) throws IOException {
+    /** Computes the new entry from the current one, which is locked meanwhile. May be called more than once. */
+    @FunctionalInterface
+    interface Edit {
+        Entry apply(Entry current) throws IOException;
+    }
+
+    /** Atomically modifies an existing entry, and returns the result. */
+    final Entry edit(Path path, Edit edit) throws IOException {
         statistics.incrementWriteOps(1);
-        return filer().edits().edit(text(path), edit);
+        EntryPath at = entryPath(path);
+        if (at.isRoot()) throw new IOException("cannot change the attributes of /");
+        return filer().change(List.of(at), changes -> {
+            Entry current = Filer.existing(changes.find(at), path);
+            Entry changed = edit.apply(current);
+            if (!changed.equals(current)) changes.put(at, changed);
+            return changed;
+        });
     }
 
     final Filer filer() throws IOException {
@@ -208,17 +220,21 @@ abstract class AttributeFileSystem extends FileSystem {
     }
 
     /** Returns the filer path for a Hadoop path. */
-    final String text(Path path) {
+    final EntryPath entryPath(Path path) throws IOException {
         checkPath(path);
-        return makeQualified(path).toUri().getPath();
+        try {
+            return EntryPath.parse(makeQualified(path).toUri().getPath());
+        } catch (EntryPathException e) {
+            throw new IOException(path + ": " + e.getMessage(), e);
+        }
     }
 
     final Optional<Entry> find(Path path) throws IOException {
-        return filer().find(text(path));
+        return filer().find(entryPath(path));
     }
 
     final Entry entry(Path path) throws IOException {
-        return find(path).orElseThrow(() -> new FileNotFoundException("File does not exist: " + path));
+        return Filer.existing(find(path), path);
     }
 
     final FileStatus status(Entry entry, Path path) {
@@ -226,34 +242,7 @@ abstract class AttributeFileSystem extends FileSystem {
     }
 
     /** Builds the entry for a new directory or empty file. */
-    final Entry created(String path, boolean directory, FsPermission permission) {
-        return EntryAttributes.created(
-                nameOf(path), directory, permission.applyUMask(FsPermission.getUMask(getConf())), user, group);
-    }
-
-    static String nameOf(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
-    }
-
-    /** Throws the exception that Hadoop applications expect if the filer rejected the request. */
-    static void require(EntryOutcome outcome, Path path) throws IOException {
-        String reason = path + ": " + outcome.getReason();
-        switch (outcome.getRefusal()) {
-            case ENTRY_ACCEPTED -> {}
-            case ENTRY_NOT_FOUND -> throw new FileNotFoundException(reason);
-            case ENTRY_EXISTS, ENTRY_IS_DIRECTORY -> throw new FileAlreadyExistsException(reason);
-            case ENTRY_IS_FILE -> {
-                if (outcome.hasEntry()) throw new FileAlreadyExistsException(reason);
-                throw new ParentNotDirectoryException(reason);
-            }
-            case ENTRY_NOT_EMPTY -> throw new PathIsNotEmptyDirectoryException(path.toString());
-            case ENTRY_HAS_OTHER_WRITER,
-                    ENTRY_REFUSED,
-                    ENTRY_NAME_TOO_LONG,
-                    ENTRY_READ_ONLY,
-                    ENTRY_WRITE_ONCE,
-                    ENTRY_BUSY,
-                    UNRECOGNIZED -> throw new IOException(reason);
-        }
+    final Entry created(boolean directory, FsPermission permission) {
+        return EntryAttributes.created(directory, permission.applyUMask(FsPermission.getUMask(getConf())), user, group);
     }
 }

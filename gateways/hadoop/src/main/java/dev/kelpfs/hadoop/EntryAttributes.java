@@ -3,6 +3,7 @@ package dev.kelpfs.hadoop;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.fs.ModifiedEntry;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import org.apache.hadoop.fs.FileStatus;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
  * Entries, File mode.
  */
 final class EntryAttributes {
-    /** Extended attribute that holds the id of an open file's exclusive writer. */
-    static final String WRITER_KEY = "Kelp-Writer";
 
     private static final int PERMISSIONS = 0777;
     private static final int MILLIS_PER_SECOND = 1000;
@@ -62,9 +61,8 @@ final class EntryAttributes {
     }
 
     /** Builds the entry for a directory or empty file. The filer sets its timestamps. */
-    static Entry created(String name, boolean directory, FsPermission permission, String owner, String group) {
+    static Entry created(boolean directory, FsPermission permission, String owner, String group) {
         return Entry.newBuilder()
-                .setName(name)
                 .setIsDirectory(directory)
                 .setAttributes(FuseAttributes.newBuilder()
                         .setFileMode(mode(permission, directory ? EntryMode.DIRECTORY : 0))
@@ -75,7 +73,7 @@ final class EntryAttributes {
 
     /** Returns the entry marked as open for writing by the given exclusive writer. */
     static Entry openedBy(ByteString writer, Entry file) {
-        return file.toBuilder().putExtended(WRITER_KEY, writer).build();
+        return file.toBuilder().putExtended(ModifiedEntry.WRITER_KEY, writer).build();
     }
 
     static Entry withPermission(Entry entry, FsPermission permission) {
@@ -99,12 +97,6 @@ final class EntryAttributes {
         if (accessedMillis >= 0)
             attributes.setAtime(accessedMillis / MILLIS_PER_SECOND).setAtimeNs(nanos(accessedMillis));
         return with(entry, attributes);
-    }
-
-    /** Returns the entry with a new size and modification time, and without its now stale MD5. */
-    static Entry resized(Entry file, long bytes, long nowMillis) {
-        return withTimes(
-                with(file, file.getAttributes().toBuilder().setFileSize(bytes).clearMd5()), nowMillis, -1);
     }
 
     private static Entry with(Entry entry, FuseAttributes.Builder attributes) {

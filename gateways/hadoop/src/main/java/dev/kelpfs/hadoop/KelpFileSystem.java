@@ -3,14 +3,20 @@ package dev.kelpfs.hadoop;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.filerclient.FilerException.Reason;
+import dev.kelpfs.filerclient.Listing;
+import dev.kelpfs.fs.FileApi.Created;
+import dev.kelpfs.fs.FilerFiles.Creation;
+import dev.kelpfs.fs.ModifiedEntry;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.kelp.EntryOutcome;
-import dev.kelpfs.wire.kelp.EntryRefusal;
+import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.hadoop.fs.CreateFlag;
 import org.apache.hadoop.fs.FSDataInputStream;
@@ -39,7 +45,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe once {@link #initialize} has returned. Cheap to create, because all instances share their connections.
  */
 public class KelpFileSystem extends AttributeFileSystem implements LeaseRecoverable {
-    private static final int PAGE_SIZE = 1000;
 
     @Override
     public FSDataInputStream open(Path path, int bufferSize) throws IOException {
@@ -66,9 +71,10 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
 
     private FSDataInputStream open(Path path, ReadPolicy policy) throws IOException {
         statistics.incrementReadOps(1);
-        Entry file = filer().readable(text(path), FileEdits.requireFile(entry(path), path));
-        return new FSDataInputStream(new KelpInputStream(
-                new OpenedFile(filer(), text(path), file), policy, StreamStatistics.ofReads(statistics)));
+        EntryPath at = entryPath(path);
+        Entry file = filer().readable(at, filer().file(at));
+        return new FSDataInputStream(
+                new KelpInputStream(new OpenedFile(filer(), at, file), policy, StreamStatistics.ofReads(statistics)));
     }
 
     @Override
@@ -100,26 +106,40 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
 
     private FSDataOutputStream create(Path path, FsPermission permission, boolean overwrite, boolean needsDirectory)
             throws IOException {
-        statistics.incrementWriteOps(1);
-        String text = text(path);
-        if (text.equals("/")) throw new FileAlreadyExistsException(path + " is a directory");
         ByteString writer = filer().newWriter();
-        Entry file = created(text, false, permission);
-        EntryOutcome outcome = filer().create(text, EntryAttributes.openedBy(writer, file), !overwrite, needsDirectory);
-        require(outcome, path);
+        Set<Creation> options = EnumSet.noneOf(Creation.class);
+        if (overwrite) options.add(Creation.REPLACE);
+        if (!needsDirectory) options.add(Creation.PARENTS);
+        Created file = createEntry(path, EntryAttributes.openedBy(writer, created(false, permission)), options);
+        if (!file.isNew()) throw new FileAlreadyExistsException(path + " already exists");
+        return stream(path, file.entry(), writer);
+    }
+
+    private Created createEntry(Path path, Entry entry, Set<Creation> options) throws IOException {
+        statistics.incrementWriteOps(1);
+        try {
+            return filer().create(entryPath(path), entry, options);
+        } catch (FilerException e) {
+            throw Filer.translate(e, path);
+        }
+    }
+
+    private FSDataOutputStream stream(Path path, Entry file, ByteString writer) throws IOException {
         return new FSDataOutputStream(
-                new KelpOutputStream(filer(), text, writer, 0, StreamStatistics.ofWrites(statistics)), null);
+                new KelpOutputStream(filer(), entryPath(path), file, writer, StreamStatistics.ofWrites(statistics)),
+                null,
+                EntryContent.size(file));
     }
 
     @Override
     public FSDataOutputStream append(Path path, int bufferSize, @Nullable Progressable progress) throws IOException {
-        statistics.incrementWriteOps(1);
+        filer().chunked(entryPath(path), filer().file(entryPath(path)));
+        // This fences off any other writer.
         ByteString writer = filer().newWriter();
-        long length = EntryContent.size(filer().edits().append(text(path), writer));
-        return new FSDataOutputStream(
-                new KelpOutputStream(filer(), text(path), writer, length, StreamStatistics.ofWrites(statistics)),
-                null,
-                length);
+        return stream(
+                path,
+                edit(path, current -> EntryAttributes.openedBy(writer, Filer.requireFile(current, path))),
+                writer);
     }
 
     /**
@@ -131,35 +151,28 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     @Override
     public boolean rename(Path from, Path to) throws IOException {
         statistics.incrementWriteOps(1);
-        String source = text(from);
-        String target = text(to);
-        if (source.equals("/")) return false;
+        EntryPath source = entryPath(from);
+        EntryPath target = entryPath(to);
+        if (source.isRoot() || target.isBelow(source)) return false;
         if (source.equals(target))
             return find(from).filter(entry -> !EntryMode.isDirectory(entry)).isPresent();
-        Optional<EntryOutcome> direct =
-                target.equals("/") ? Optional.empty() : Optional.of(filer().rename(source, target, false));
-        if (direct.isPresent() && direct.get().getRefusal() != EntryRefusal.ENTRY_EXISTS)
-            return isDone(direct.get(), source, target);
-        if (find(to).filter(EntryMode::isDirectory).isEmpty()) return false;
-        String inside = (target.equals("/") ? "" : target) + "/" + nameOf(source);
-        return !inside.equals(source) && isDone(filer().rename(source, inside, false), source, inside);
+        if (!target.isRoot() && tryRename(source, target)) return true;
+        EntryPath inside = target.child(source.name());
+        return !inside.equals(source)
+                && find(to).filter(EntryMode::isDirectory).isPresent()
+                && tryRename(source, inside);
     }
 
-    private static boolean isDone(EntryOutcome outcome, String from, String to) throws IOException {
-        return switch (outcome.getRefusal()) {
-            case ENTRY_ACCEPTED -> true;
-            case ENTRY_NOT_FOUND, ENTRY_EXISTS, ENTRY_IS_FILE, ENTRY_IS_DIRECTORY, ENTRY_NOT_EMPTY -> false;
-            case ENTRY_HAS_OTHER_WRITER,
-                    ENTRY_REFUSED,
-                    ENTRY_NAME_TOO_LONG,
-                    ENTRY_READ_ONLY,
-                    ENTRY_WRITE_ONCE,
-                    ENTRY_BUSY,
-                    UNRECOGNIZED -> {
-                if (to.startsWith(from + "/")) yield false;
-                throw new IOException("cannot rename " + from + " to " + to + ": " + outcome.getReason());
-            }
-        };
+    private boolean tryRename(EntryPath from, EntryPath to) throws IOException {
+        try {
+            filer().rename(from, to, false);
+            return true;
+        } catch (FilerException e) {
+            return switch (e.reason()) {
+                case NOT_FOUND, ALREADY_EXISTS, IS_FILE, IS_DIRECTORY, NOT_EMPTY -> false;
+                default -> throw e;
+            };
+        }
     }
 
     /**
@@ -170,10 +183,12 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     @SuppressWarnings("deprecation")
     public void rename(Path from, Path to, Options.Rename... options) throws IOException {
         statistics.incrementWriteOps(1);
-        if (text(from).equals(text(to))) throw renamedToItself(from);
-        boolean replaces = List.of(options).contains(Options.Rename.OVERWRITE);
-        EntryOutcome outcome = filer().rename(text(from), text(to), replaces);
-        require(outcome, outcome.getRefusal() == EntryRefusal.ENTRY_NOT_FOUND ? from : to);
+        if (entryPath(from).equals(entryPath(to))) throw renamedToItself(from);
+        try {
+            filer().rename(entryPath(from), entryPath(to), List.of(options).contains(Options.Rename.OVERWRITE));
+        } catch (FilerException e) {
+            throw Filer.translate(e, e.reason() == Reason.NOT_FOUND ? from : to);
+        }
     }
 
     private IOException renamedToItself(Path path) throws IOException {
@@ -184,53 +199,46 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     @Override
     public boolean delete(Path path, boolean recursive) throws IOException {
         statistics.incrementWriteOps(1);
-        String text = text(path);
-        if (!text.equals("/")) return filer().delete(text, recursive);
-        FileStatus[] contents = listStatus(path);
-        if (contents.length > 0 && !recursive) throw new PathIsNotEmptyDirectoryException(path.toString());
+        try {
+            if (!entryPath(path).isRoot()) return filer().delete(entryPath(path), recursive);
+        } catch (FilerException e) {
+            throw Filer.translate(e, path);
+        }
+        if (!recursive && filer().list(EntryPath.ROOT).hasNext())
+            throw new PathIsNotEmptyDirectoryException(path.toString());
         // As on HDFS, the root cannot be deleted.
         return false;
     }
 
     @Override
     public FileStatus[] listStatus(Path path) throws IOException {
-        List<FileStatus> all = new ArrayList<>();
-        DirectoryEntries page = listStatusBatch(path, null);
-        all.addAll(List.of(page.getEntries()));
-        while (page.hasMore()) {
-            page = listStatusBatch(path, page.getToken());
-            all.addAll(List.of(page.getEntries()));
-        }
-        return all.toArray(new FileStatus[0]);
+        return RemoteIterators.toList(listStatusIterator(path)).toArray(new FileStatus[0]);
     }
 
-    /**
-     * Returns one page of a directory listing.
-     *
-     * @param token the UTF-8 name of the previous page's last entry, or null for the first page
-     */
+    /** Lists a directory one page at a time, or returns the status of a file. */
     @Override
-    protected DirectoryEntries listStatusBatch(Path path, byte @Nullable [] token) throws IOException {
+    public RemoteIterator<FileStatus> listStatusIterator(Path path) throws IOException {
         statistics.incrementReadOps(1);
-        String after = token == null ? "" : ByteString.copyFrom(token).toStringUtf8();
-        List<Entry> entries = filer().list(text(path), after, PAGE_SIZE);
         Path directory = makeQualified(path);
-        if (entries.isEmpty() && token == null) {
+        Listing entries = filer().list(entryPath(path));
+        if (!entries.hasNext()) {
             Entry itself = entry(path);
-            FileStatus[] alone =
-                    EntryMode.isDirectory(itself) ? new FileStatus[0] : new FileStatus[] {status(itself, directory)};
-            return new DirectoryEntries(alone, new byte[0], false);
+            if (!EntryMode.isDirectory(itself))
+                return RemoteIterators.remoteIteratorFromSingleton(status(itself, directory));
         }
-        FileStatus[] page = new FileStatus[entries.size()];
-        for (int i = 0; i < page.length; i++) {
-            Entry entry = entries.get(i);
-            // If a name contains a colon, Path(String) would parse the part before it as a scheme.
-            page[i] = status(entry, new Path(directory, new Path(null, null, entry.getName())));
-        }
-        byte[] last = entries.isEmpty()
-                ? new byte[0]
-                : entries.get(page.length - 1).getNameBytes().toByteArray();
-        return new DirectoryEntries(page, last, page.length == PAGE_SIZE);
+        return new RemoteIterator<>() {
+            @Override
+            public boolean hasNext() throws IOException {
+                return entries.hasNext();
+            }
+
+            @Override
+            public FileStatus next() throws IOException {
+                Entry entry = entries.next();
+                // If a name contains a colon, Path(String) would parse the part before it as a scheme.
+                return status(entry, new Path(directory, new Path(null, null, entry.getName())));
+            }
+        };
     }
 
     @Override
@@ -243,14 +251,8 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
 
     @Override
     public boolean mkdirs(Path path, FsPermission permission) throws IOException {
-        statistics.incrementWriteOps(1);
-        String text = text(path);
-        if (text.equals("/")) return true;
-        Entry directory = created(text, true, permission);
-        EntryOutcome outcome = filer().create(text, directory, true, false);
-        boolean alreadyExists =
-                outcome.getRefusal() == EntryRefusal.ENTRY_EXISTS && EntryMode.isDirectory(outcome.getEntry());
-        if (!alreadyExists) require(outcome, path);
+        Created directory = createEntry(path, created(true, permission), Set.of(Creation.PARENTS));
+        if (!EntryMode.isDirectory(directory.entry())) throw new FileAlreadyExistsException(path + " is a file");
         return true;
     }
 
@@ -262,7 +264,19 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     @Override
     public boolean truncate(Path path, long length) throws IOException {
         statistics.incrementWriteOps(1);
-        filer().edits().truncate(text(path), length);
+        EntryPath at = entryPath(path);
+        Entry file = filer().readable(at, filer().file(at));
+        long size = EntryContent.size(file);
+        if (length < 0 || length > size)
+            throw new IOException("cannot truncate " + path + " (" + size + " bytes) to " + length + " bytes");
+        filer().modify(
+                        at,
+                        EntryModification.newBuilder()
+                                .setInode(file.getAttributes().getInode())
+                                .setCutTo(length)
+                                .setModifiedNs(filer().now())
+                                .addRemovedExtended(ModifiedEntry.WRITER_KEY)
+                                .setComplete(true));
         return true;
     }
 
@@ -272,9 +286,9 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     @Override
     public void concat(Path target, Path[] sources) throws IOException {
         statistics.incrementWriteOps(1);
-        List<String> texts = new ArrayList<>();
-        for (Path source : sources) texts.add(text(source));
-        filer().concat(text(target), texts);
+        List<EntryPath> parts = new ArrayList<>();
+        for (Path source : sources) parts.add(entryPath(source));
+        Concatenation.run(filer(), entryPath(target), parts);
     }
 
     /**
@@ -303,14 +317,14 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     public boolean recoverLease(Path path) throws IOException {
         edit(
                 path,
-                current -> FileEdits.requireFile(current, path).toBuilder()
-                        .removeExtended(EntryAttributes.WRITER_KEY)
+                current -> Filer.requireFile(current, path).toBuilder()
+                        .removeExtended(ModifiedEntry.WRITER_KEY)
                         .build());
         return true;
     }
 
     @Override
     public boolean isFileClosed(Path path) throws IOException {
-        return !FileEdits.requireFile(entry(path), path).containsExtended(EntryAttributes.WRITER_KEY);
+        return !Filer.requireFile(entry(path), path).containsExtended(ModifiedEntry.WRITER_KEY);
     }
 }

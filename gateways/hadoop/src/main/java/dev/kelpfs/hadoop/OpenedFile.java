@@ -1,6 +1,7 @@
 package dev.kelpfs.hadoop;
 
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.EOFException;
 import java.io.IOException;
@@ -9,11 +10,11 @@ import java.io.InputStream;
 /** A snapshot of a file's content, taken when it was opened. Thread-safe. */
 final class OpenedFile {
     private final Filer filer;
-    private final String path;
+    private final EntryPath path;
     private final Entry entry;
     private final long length;
 
-    OpenedFile(Filer filer, String path, Entry entry) {
+    OpenedFile(Filer filer, EntryPath path, Entry entry) {
         this.filer = filer;
         this.path = path;
         this.entry = entry;
@@ -54,6 +55,6 @@ final class OpenedFile {
 
     @Override
     public String toString() {
-        return path;
+        return path.toString();
     }
 }

@@ -14,7 +14,6 @@ import dev.kelpfs.mount.kernel.ErrnoException;
 import dev.kelpfs.mount.kernel.FileAttributes;
 import dev.kelpfs.mount.kernel.FuseRequest;
 import dev.kelpfs.mount.kernel.FuseResponse;
-import dev.kelpfs.mount.kernel.MustWaitException;
 import dev.kelpfs.mount.kernel.SetAttributes;
 import dev.kelpfs.mount.tree.Inode;
 import dev.kelpfs.wire.filer.Entry;
@@ -23,6 +22,7 @@ import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Handles requests that read and change attributes, including extended attributes. Thread-safe. */
 final class AttributeCalls {
@@ -63,34 +63,13 @@ final class AttributeCalls {
         Optional<OpenInode> open = files.find(node);
         // Do not cache the attributes: they may change when the pending writes are committed.
         if (open.isPresent() && open.get().hasChanges()) return 0;
-        Optional<String> path = mount.nodes().path(node);
-        if (path.isEmpty()) return mount.freshness().validNanos(mark);
-        Entry entry = entry(node);
+        if (mount.nodes().path(node).isEmpty()) return mount.freshness().validNanos(mark);
+        Entry entry = mount.require(node);
         FileAttributes fetched = mount.attributes().of(entry);
         if (fetched.isDirectory()) fetched = times.apply(node, fetched);
         return open.isPresent()
                 ? open.get().refresh(entry, fetched, mark)
                 : mount.freshness().accept(node, fetched, mark);
-    }
-
-    /** Fetches the node's entry from the filer. */
-    private Entry entry(Inode node) throws IOException {
-        MustWaitException.check();
-        mount.renames().readLock().lock();
-        try {
-            String path = mount.nodes()
-                    .path(node)
-                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
-            Entry entry = mount.remote()
-                    .find(path)
-                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
-            boolean isSame = node == mount.nodes().root()
-                    || mount.attributes().of(entry).inode() == node.attributes().inode();
-            if (!isSame) throw new ErrnoException(Errno.ESTALE, path + " was replaced by another client");
-            return entry;
-        } finally {
-            mount.renames().readLock().unlock();
-        }
     }
 
     void set(FuseRequest request, FuseResponse response) throws IOException {
@@ -150,35 +129,17 @@ final class AttributeCalls {
         change.setChangedNs(mount.now());
     }
 
-    /** Populates an entry modification. */
-    @FunctionalInterface
-    private interface Change {
-        void put(EntryModification.Builder change);
-    }
-
     /**
      * Modifies the node's entry on the filer.
      *
      * @return how long the node's attributes may be cached
      */
-    private long modify(Inode node, Change modification) throws IOException {
-        MustWaitException.check();
+    private long modify(Inode node, Consumer<EntryModification.Builder> modification) throws IOException {
         Freshness.Mark mark = mount.freshness().mark();
-        Entry changed;
-        mount.renames().readLock().lock();
-        try {
-            String path = mount.nodes()
-                    .path(node)
-                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
-            EntryModification.Builder change = EntryModification.newBuilder().setPath(path);
-            if (node != mount.nodes().root()) change.setInode(node.attributes().inode());
-            modification.put(change);
-            changed = mount.remote().modify(change);
-        } finally {
-            // Release the rename lock before taking the file's lock to avoid a deadlock: commits take them in the
-            // opposite order.
-            mount.renames().readLock().unlock();
-        }
+        EntryModification.Builder change = EntryModification.newBuilder();
+        if (node != mount.nodes().root()) change.setInode(node.attributes().inode());
+        modification.accept(change);
+        Entry changed = mount.withRenamesBlocked(() -> mount.remote().modify(mount.path(node), change));
         FileAttributes seen = mount.attributes().of(changed);
         Optional<OpenInode> open = files.find(node);
         if (open.isPresent()) return open.get().acceptChange(changed, seen, mark);
@@ -205,7 +166,7 @@ final class AttributeCalls {
         requireSupported(name);
         Inode node = mount.nodes().get(request.node());
         if (node.attributes().hasNoXattrs()) throw new ErrnoException(Errno.ENODATA, name);
-        ByteString value = entry(node).getExtendedMap().get(AttributeMapping.EXTENDED + name);
+        ByteString value = mount.require(node).getExtendedMap().get(AttributeMapping.EXTENDED + name);
         if (value == null) throw new ErrnoException(Errno.ENODATA, name);
         respond(value.toByteArray(), request.intAt(0), response);
     }
@@ -220,7 +181,7 @@ final class AttributeCalls {
         Inode node = mount.nodes().get(request.node());
         ByteArrayOutputStream names = new ByteArrayOutputStream();
         if (!node.attributes().hasNoXattrs()) {
-            for (String key : entry(node).getExtendedMap().keySet()) {
+            for (String key : mount.require(node).getExtendedMap().keySet()) {
                 if (!key.startsWith(AttributeMapping.EXTENDED)) continue;
                 names.writeBytes(
                         key.substring(AttributeMapping.EXTENDED.length()).getBytes(UTF_8));
@@ -242,7 +203,7 @@ final class AttributeCalls {
         Inode node = mount.nodes().get(request.node());
         String key = AttributeMapping.EXTENDED + name;
         if (flags != 0) {
-            boolean exists = entry(node).containsExtended(key);
+            boolean exists = mount.require(node).containsExtended(key);
             if ((flags & CREATE) != 0 && exists) throw new ErrnoException(Errno.EEXIST, name);
             if ((flags & REPLACE) != 0 && !exists) throw new ErrnoException(Errno.ENODATA, name);
         }
@@ -254,22 +215,22 @@ final class AttributeCalls {
         requireSupported(name);
         Inode node = mount.nodes().get(request.node());
         String key = AttributeMapping.EXTENDED + name;
-        if (node.attributes().hasNoXattrs() || !entry(node).containsExtended(key))
+        if (node.attributes().hasNoXattrs() || !mount.require(node).containsExtended(key))
             throw new ErrnoException(Errno.ENODATA, name);
         changeExtended(node, change -> change.addRemovedExtended(key));
     }
 
-    private void changeExtended(Inode node, Change change) throws IOException {
+    private void changeExtended(Inode node, Consumer<EntryModification.Builder> change) throws IOException {
         long now = mount.now();
         modify(node, all -> {
-            change.put(all);
+            change.accept(all);
             all.setChangedNs(now);
         });
     }
 
     void statistics(FuseResponse response) throws IOException {
         if (statisticsUntil - mount.ticker().nanos() <= 0) {
-            statistics = mount.remote().statistics();
+            statistics = mount.remote().client().statistics();
             statisticsUntil = mount.ticker().nanos() + STATISTICS_TTL_NANOS;
         }
         StatisticsResponse now = statistics;

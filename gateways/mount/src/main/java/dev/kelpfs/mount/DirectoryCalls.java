@@ -2,6 +2,7 @@ package dev.kelpfs.mount;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.mount.data.Freshness;
 import dev.kelpfs.mount.data.MountContext;
 import dev.kelpfs.mount.data.OpenInode;
@@ -29,12 +30,12 @@ final class DirectoryCalls {
     private final OpenInodes files;
     private final DirectoryTimes times;
     /** Matches paths to omit from listings. */
-    private final Predicate<String> hidden;
+    private final Predicate<EntryPath> hidden;
 
     private final AtomicLong lastHandle;
-    private final Map<Long, Listing> listings = new ConcurrentHashMap<>();
+    private final Map<Long, DirectoryPages> listings = new ConcurrentHashMap<>();
 
-    DirectoryCalls(MountContext mount, OpenInodes files, DirectoryTimes times, Predicate<String> hidden) {
+    DirectoryCalls(MountContext mount, OpenInodes files, DirectoryTimes times, Predicate<EntryPath> hidden) {
         this.mount = mount;
         this.files = files;
         this.times = times;
@@ -45,7 +46,7 @@ final class DirectoryCalls {
 
     void open(FuseRequest request, FuseResponse response) {
         long handle = lastHandle.incrementAndGet();
-        listings.put(handle, new Listing(mount));
+        listings.put(handle, new DirectoryPages(mount));
         // While the change subscription is active, the kernel is notified when an entry is added or removed.
         Inode directory = mount.nodes().get(request.node());
         long epoch = mount.freshness().epoch();
@@ -64,13 +65,13 @@ final class DirectoryCalls {
     /** Reads a page of a directory. Offsets 0 and 1 are the directory and its parent; entries start at 2. */
     void read(FuseRequest request, FuseResponse response, boolean withAttributes) throws IOException {
         Inode directory = mount.nodes().get(request.node());
-        Listing listing = listings.computeIfAbsent(request.longAt(0), opened -> new Listing(mount));
+        DirectoryPages listing = listings.computeIfAbsent(request.longAt(0), opened -> new DirectoryPages(mount));
         long offset = request.longAt(8);
         int bufferSize = request.intAt(16);
         MustWaitException.check();
         mount.renames().readLock().lock();
         try {
-            String path = mount.nodes().path(directory).orElse("");
+            Optional<EntryPath> path = mount.nodes().path(directory);
             synchronized (listing) {
                 for (; ; offset++) {
                     if (offset < 2) {
@@ -81,7 +82,7 @@ final class DirectoryCalls {
                     }
                     Optional<Entry> entry;
                     try {
-                        entry = path.isEmpty() ? Optional.empty() : listing.at(path, offset - 2);
+                        entry = path.isEmpty() ? Optional.empty() : listing.at(path.get(), offset - 2);
                     } catch (IOException e) {
                         // Return the partial page, since its entries' lookup counts are already incremented. The next
                         // request reports the error.
@@ -89,10 +90,7 @@ final class DirectoryCalls {
                         throw e;
                     }
                     if (entry.isEmpty()) return;
-                    if (hidden.test(
-                            path.equals("/")
-                                    ? "/" + entry.get().getName()
-                                    : path + "/" + entry.get().getName())) continue;
+                    if (hidden.test(path.get().child(entry.get().getName()))) continue;
                     if (!put(directory, entry.get(), offset + 1, bufferSize, withAttributes, listing.mark(), response))
                         return;
                 }

@@ -1,6 +1,7 @@
 package dev.kelpfs.mount;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.mount.data.MountContext;
 import dev.kelpfs.mount.kernel.FileAttributes;
 import dev.kelpfs.mount.tree.Inode;
@@ -68,14 +69,15 @@ final class DirectoryTimes {
     private void flush(Inode directory, long time) {
         mount.renames().readLock().lock();
         try {
-            String path = mount.nodes().path(directory).orElse("/");
-            if (path.equals("/")) return;
+            EntryPath path = mount.nodes().path(directory).orElse(EntryPath.ROOT);
+            if (path.isRoot()) return;
             mount.remote()
-                    .modify(EntryModification.newBuilder()
-                            .setPath(path)
-                            .setInode(directory.attributes().inode())
-                            .setModifiedNs(time)
-                            .setChangedNs(time));
+                    .modify(
+                            path,
+                            EntryModification.newBuilder()
+                                    .setInode(directory.attributes().inode())
+                                    .setModifiedNs(time)
+                                    .setChangedNs(time));
             mount.freshness().recordLocalChange(directory);
         } catch (IOException e) {
             LOG.debug("failed to update a directory's timestamp: {}", e.getMessage());

@@ -1,12 +1,12 @@
 package dev.kelpfs.mount;
 
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.fs.FileApi.Created;
 import dev.kelpfs.mount.data.ContentStamp;
 import dev.kelpfs.mount.data.Freshness;
 import dev.kelpfs.mount.data.MountContext;
 import dev.kelpfs.mount.data.OpenInode;
 import dev.kelpfs.mount.data.OpenInodes;
-import dev.kelpfs.mount.filer.ClusterFiles.Created;
 import dev.kelpfs.mount.filer.FileModes;
 import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.ErrnoException;
@@ -114,26 +114,10 @@ final class FileCalls {
 
     /** Fetches the current entry, since another client may have changed the file after it was looked up. */
     private Entry current(Inode node, int flags) throws IOException {
-        MustWaitException.check();
-        mount.renames().readLock().lock();
-        try {
-            String path = mount.nodes()
-                    .path(node)
-                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the file was deleted"));
-            Entry entry = mount.remote()
-                    .find(path)
-                    .orElseThrow(() -> new ErrnoException(Errno.ENOENT, path + " was deleted by another client"));
-            if (mount.attributes().of(entry).inode() != node.attributes().inode()) {
-                throw new ErrnoException(Errno.ESTALE, path + " was replaced by another client");
-            }
-            if (EntryContent.isEncryptedByGateway(entry)) {
-                throw new ErrnoException(
-                        Errno.EACCES, path + " was encrypted by an S3 gateway and can only be read through S3");
-            }
-            return (flags & OpenFlags.TRUNCATE) != 0 ? entry : mount.remote().withContent(path, entry);
-        } finally {
-            mount.renames().readLock().unlock();
-        }
+        Entry entry = mount.require(node);
+        // Content that is about to be dropped need not be fetched.
+        boolean isDropped = (flags & OpenFlags.TRUNCATE) != 0 && EntryContent.isRemoteOnly(entry);
+        return isDropped ? entry : mount.remote().readable(mount.path(node), entry);
     }
 
     private OpenInode file(FuseRequest request) throws ErrnoException {

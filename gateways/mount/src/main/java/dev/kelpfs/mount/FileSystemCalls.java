@@ -1,5 +1,6 @@
 package dev.kelpfs.mount;
 
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.mount.filer.Failures;
 import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.ErrnoException;
@@ -83,6 +84,6 @@ record FileSystemCalls(
     }
 
     private String path(FuseRequest request) {
-        return nodes.path(nodes.get(request.node())).orElse("an unlinked file");
+        return nodes.path(nodes.get(request.node())).map(EntryPath::toString).orElse("an unlinked file");
     }
 }

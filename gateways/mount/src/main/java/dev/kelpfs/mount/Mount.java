@@ -1,10 +1,16 @@
 package dev.kelpfs.mount;
 
+import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.fs.FileLocks;
+import dev.kelpfs.fs.FilerFiles;
+import dev.kelpfs.fs.FilerFiles.Creation;
+import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.mount.data.CacheInvalidator;
 import dev.kelpfs.mount.data.Freshness;
 import dev.kelpfs.mount.data.MountContext;
@@ -20,15 +26,14 @@ import dev.kelpfs.mount.kernel.Restart;
 import dev.kelpfs.mount.tree.InodeTable;
 import dev.kelpfs.mount.tree.KnownNode;
 import dev.kelpfs.mount.tree.NodeLog;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -47,24 +52,23 @@ public final class Mount implements AutoCloseable {
     private static final Set<String> SYSTEM = Set.of("/topics", "/etc");
     private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(1);
     private static final int IDS_IN_SECOND_BITS = 22;
-    /** Lock renewal interval. The filer drops a mount's locks after 15 seconds without a renewal. */
-    private static final int LOCK_RENEWAL_SECONDS = 4;
+
+    /** Maximum concurrent chunk uploads per file. A higher limit would grow the heap of {@code weed mount}. */
+    private static final int MAX_UPLOADS = 5;
 
     private final KernelConnection kernel;
     private final OpenInodes files;
     private final DirectoryTimes times;
-    private final FileLockCalls locks;
+    private final FileLocks<Long> locks;
     private final CacheInvalidator changes;
     private final ExecutorService threads;
     private final NodeLog log;
     private final PeriodicTask flushTask;
     /**
-     * True while uncommitted changes from a previous mount remain. This field and {@link #elapsedSeconds} are confined
+     * True while uncommitted changes from a previous mount remain. Confined
      * to {@link #flushTask}.
      */
     private boolean hasLeftovers = true;
-
-    private int elapsedSeconds;
 
     private Mount(
             MountContext mount,
@@ -72,7 +76,7 @@ public final class Mount implements AutoCloseable {
             OpenInodes files,
             WriteSpool spool,
             DirectoryTimes times,
-            FileLockCalls locks,
+            FileLocks<Long> locks,
             CacheInvalidator changes,
             ExecutorService threads) {
         this.kernel = kernel;
@@ -109,9 +113,7 @@ public final class Mount implements AutoCloseable {
             Restart restart)
             throws IOException {
         AttributeMapping attributes = new AttributeMapping(options.users(), options.groups());
-        Entry root = restart.isRestarted()
-                ? awaitDirectory(filer, options, clock, ticker)
-                : directory(filer, options, clock);
+        Entry root = restart.isRestarted() ? awaitDirectory(filer, options, ticker) : directory(filer, options);
         Path record =
                 options.spoolDirectory().resolveSibling(options.spoolDirectory().getFileName() + ".nodes");
         List<KnownNode> known = restart.hasConnection() ? NodeLog.read(disk, record) : List.of();
@@ -123,7 +125,7 @@ public final class Mount implements AutoCloseable {
         // Requests start arriving as soon as the directory is mounted.
         CompletableFuture<KernelCache> mounted = new CompletableFuture<>();
         MountContext mount = new MountContext(
-                new ClusterFiles(filer, options.placement(), random.nextInt(1, Integer.MAX_VALUE)),
+                new ClusterFiles(filer, random.nextInt(1, Integer.MAX_VALUE)),
                 nodes,
                 attributes,
                 new ReentrantReadWriteLock(),
@@ -132,7 +134,7 @@ public final class Mount implements AutoCloseable {
                 new Freshness(ticker, options.validNanos()),
                 NodeLog.create(disk, record),
                 threads,
-                options.chunkBytes(),
+                new OpenFile.Settings(data(options), MAX_UPLOADS, threads, clock),
                 // The kernel blocks an invalidation while a request on the same page is outstanding, so request threads
                 // must not wait for it.
                 node -> mounted.thenAcceptAsync(kernel -> kernel.invalidateContent(node.id()), threads));
@@ -141,9 +143,11 @@ public final class Mount implements AutoCloseable {
         OpenInodes files = new OpenInodes(mount, spool, options.writeBytes());
         DirectoryTimes times = new DirectoryTimes(mount);
         NamespaceCalls namespace = new NamespaceCalls(mount, files, times, random);
-        DirectoryCalls directories =
-                new DirectoryCalls(mount, files, times, path -> !options.showsSystem() && SYSTEM.contains(path));
-        FileLockCalls locks = new FileLockCalls(mount, files, random.nextLong(1, Long.MAX_VALUE));
+        DirectoryCalls directories = new DirectoryCalls(
+                mount, files, times, path -> !options.showsSystem() && SYSTEM.contains(path.toString()));
+        long session = random.nextLong(1, Long.MAX_VALUE);
+        FileLocks<Long> held = new FileLocks<>(filer, ticker, session);
+        FileLockCalls locks = new FileLockCalls(mount, files, held, session);
         FileSystemCalls calls = new FileSystemCalls(
                 nodes,
                 namespace,
@@ -162,15 +166,22 @@ public final class Mount implements AutoCloseable {
         KernelReadAhead.increase(disk, options.directory());
         if (!restart.command().isEmpty()) kernel.startWatchdog(restart);
         return new Mount(
-                mount, kernel, files, spool, times, locks, CacheInvalidator.start(mount, files, kernel), threads);
+                mount, kernel, files, spool, times, held, CacheInvalidator.start(mount, files, kernel), threads);
+    }
+
+    /** Returns how data is stored: uncompressed, since a volume server would inflate a whole chunk for every range read. */
+    private static WriteSpec data(MountOptions options) {
+        return WriteSpec.of(WriteSpec.NOT_COMPRESSED, -1)
+                .placed(WriteSpec.Place.of(options.placement()))
+                .withTtl(options.placement().ttl())
+                .withChunksOf(options.chunkBytes());
     }
 
     /** Retries until the filer responds. Applications that use the mount block in the meantime. */
-    private static Entry awaitDirectory(FilerClient filer, MountOptions options, InstantSource clock, Ticker ticker)
-            throws IOException {
+    private static Entry awaitDirectory(FilerClient filer, MountOptions options, Ticker ticker) throws IOException {
         while (true) {
             try {
-                return directory(filer, options, clock);
+                return directory(filer, options);
             } catch (FilerException e) {
                 if (e.reason() != FilerException.Reason.UNREACHABLE) throw e;
                 LOG.warn("{} will resume when the filer is reachable: {}", options.directory(), e.getMessage());
@@ -184,28 +195,18 @@ public final class Mount implements AutoCloseable {
         }
     }
 
-    private static Entry directory(FilerClient filer, MountOptions options, InstantSource clock) throws IOException {
-        var known = filer.find(options.path());
+    private static Entry directory(FilerClient filer, MountOptions options) throws IOException {
+        Optional<Entry> known = filer.find(options.path());
         if (known.isPresent()) return known.get();
-        int slash = options.path().lastIndexOf('/');
-        long now = clock.instant().getEpochSecond();
-        filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(slash == 0 ? "/" : options.path().substring(0, slash))
-                .setEntry(Entry.newBuilder()
-                        .setName(options.path().substring(slash + 1))
-                        .setIsDirectory(true)
-                        .setAttributes(FuseAttributes.newBuilder()
-                                .setFileMode(FileModes.toEntry(FileModes.DIRECTORY | options.rootMode()))
-                                .setMtime(now)
-                                .setCrtime(now)))
-                .build());
-        return filer.find(options.path())
-                .orElseThrow(() ->
-                        new IOException(options.path() + " was deleted by another client right after it was created"));
+        Entry.Builder directory = Entry.newBuilder().setIsDirectory(true);
+        directory.getAttributesBuilder().setFileMode(FileModes.toEntry(FileModes.DIRECTORY | options.rootMode()));
+        return new FilerFiles(filer, List.of())
+                .create(EntryPath.parse(options.path()), directory.build(), Set.of(Creation.PARENTS))
+                .entry();
     }
 
     private void flushPending(MountContext mount, WriteSpool spool) {
-        if (++elapsedSeconds % LOCK_RENEWAL_SECONDS == 0) locks.keepAlive();
+
         times.flush();
         files.retryFailedCommits();
         record(mount);
@@ -246,6 +247,7 @@ public final class Mount implements AutoCloseable {
     @Override
     public void close() throws IOException {
         flushTask.stop();
+        locks.close();
         changes.close();
         store();
         kernel.close();

@@ -52,10 +52,8 @@ final class MountRecovery {
 
     private boolean open(Inode node) {
         try {
-            Optional<Entry> entry = mount.remote().find(mount.nodes().path(node).orElseThrow());
-            if (entry.isEmpty()
-                    || mount.attributes().of(entry.get()).inode()
-                            != node.attributes().inode()) return false;
+            Optional<Entry> entry = mount.find(node);
+            if (entry.isEmpty()) return false;
             node.setAttributes(
                     mount.attributes().of(entry.get()), mount.ticker().nanos());
             files.adopt(node, entry.get());

@@ -2,13 +2,13 @@ package dev.kelpfs.mount;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.ByteString;
-import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.fs.FileApi;
+import dev.kelpfs.fs.FileApi.Created;
 import dev.kelpfs.mount.data.Freshness;
 import dev.kelpfs.mount.data.MountContext;
 import dev.kelpfs.mount.data.OpenInode;
 import dev.kelpfs.mount.data.OpenInodes;
-import dev.kelpfs.mount.filer.ClusterFiles.Created;
 import dev.kelpfs.mount.filer.FileModes;
 import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.ErrnoException;
@@ -20,6 +20,7 @@ import dev.kelpfs.mount.tree.Inode;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -29,7 +30,6 @@ final class NamespaceCalls {
     private static final int SYMLINK_MODE = FileModes.SYMLINK | 0777;
     private static final int NO_REPLACE = 1;
     private static final int EXCHANGE = 2;
-    private static final int LINK_ID_BYTES = 16;
     /** Maximum lookup retries for a name that keeps being replaced. */
     private static final int MAX_LOOKUP_RETRIES = 5;
 
@@ -45,36 +45,8 @@ final class NamespaceCalls {
         this.random = random;
     }
 
-    /**
-     * Returns the absolute path on the filer. The caller must hold the rename lock while using it.
-     *
-     * @throws ErrnoException ENOENT if the node was deleted
-     */
-    private String path(Inode node) throws ErrnoException {
-        return mount.nodes()
-                .path(node)
-                .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "the directory was deleted"));
-    }
-
-    private String child(Inode directory, String name) throws ErrnoException {
-        String path = path(directory);
-        return path.equals("/") ? "/" + name : path + "/" + name;
-    }
-
-    /** A path-based call that runs while renames are blocked. */
-    @FunctionalInterface
-    interface WithPaths<T> {
-        T run() throws IOException;
-    }
-
-    private <T> T withRenamesBlocked(WithPaths<T> call) throws IOException {
-        MustWaitException.check();
-        mount.renames().readLock().lock();
-        try {
-            return call.run();
-        } finally {
-            mount.renames().readLock().unlock();
-        }
+    private EntryPath child(Inode directory, String name) throws ErrnoException {
+        return mount.path(directory).child(name);
     }
 
     void lookup(FuseRequest request, FuseResponse response) throws IOException {
@@ -86,12 +58,12 @@ final class NamespaceCalls {
             response.putNegativeEntry(mount.freshness().validNanos(mark));
             return;
         }
-        Optional<Entry> entry = withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
+        Optional<Entry> entry = mount.withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
         for (int i = 0;
                 i < MAX_LOOKUP_RETRIES && entry.isPresent() && isReplacedSince(directory, name, entry.get(), mark);
                 i++) {
             mark = mount.freshness().mark();
-            entry = withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
+            entry = mount.withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
         }
         if (entry.isEmpty()) response.putNegativeEntry(mount.freshness().validNanos(mark));
         else respond(directory, name, entry.get(), mark, response);
@@ -129,9 +101,9 @@ final class NamespaceCalls {
      * setgid.
      */
     private Entry.Builder newEntry(Inode directory, FuseRequest request, int mode) {
-        long now = mount.now();
-        long seconds = Math.floorDiv(now, EpochNanos.PER_SECOND);
-        int nanos = (int) Math.floorMod(now, EpochNanos.PER_SECOND);
+        Instant now = mount.clock().instant();
+        long seconds = now.getEpochSecond();
+        int nanos = now.getNano();
         FileAttributes parent = directory.attributes();
         boolean inherits = (parent.mode() & FileModes.SETGID) != 0;
         int full = inherits && (mode & FileModes.TYPE) == FileModes.DIRECTORY ? mode | FileModes.SETGID : mode;
@@ -158,7 +130,7 @@ final class NamespaceCalls {
     }
 
     private Created create(Inode directory, String name, Entry entry) throws IOException {
-        Created created = withRenamesBlocked(() -> mount.remote().create(child(directory, name), entry));
+        Created created = mount.withRenamesBlocked(() -> mount.remote().create(child(directory, name), entry));
         if (created.isNew()) times.changed(directory, name);
         return created;
     }
@@ -199,7 +171,7 @@ final class NamespaceCalls {
 
     void readSymlink(FuseRequest request, FuseResponse response) throws IOException {
         Inode node = mount.nodes().get(request.node());
-        Entry entry = withRenamesBlocked(() -> mount.remote().find(path(node)))
+        Entry entry = mount.withRenamesBlocked(() -> mount.remote().find(mount.path(node)))
                 .orElseThrow(() -> new ErrnoException(Errno.ENOENT, "deleted by another client"));
         response.put(entry.getAttributes().getSymlinkTargetBytes().toByteArray());
     }
@@ -211,18 +183,14 @@ final class NamespaceCalls {
         MustWaitException.check();
         Optional<OpenInode> open = files.find(file);
         if (open.isPresent()) open.get().commit(false);
-        byte[] id = new byte[LINK_ID_BYTES + 1];
-        random.nextBytes(id);
-        id[LINK_ID_BYTES] = 1;
-        long now = mount.now();
+
         Freshness.Mark mark = mount.freshness().mark();
-        Entry linked = withRenamesBlocked(() -> mount.remote()
+        Entry linked = mount.withRenamesBlocked(() -> mount.remote()
                 .link(
-                        path(file),
+                        mount.path(file),
                         child(directory, name),
-                        ByteString.copyFrom(id),
-                        Math.floorDiv(now, EpochNanos.PER_SECOND),
-                        (int) Math.floorMod(now, EpochNanos.PER_SECOND)));
+                        random,
+                        mount.clock().instant()));
         mount.nodes().markHardLinked(file);
         times.changed(directory, name);
         respond(directory, name, linked, mark, response);
@@ -233,10 +201,10 @@ final class NamespaceCalls {
         String name = request.textAt(0);
         Optional<Inode> node = mount.nodes().find(directory, name);
         Optional<OpenInode> open = isDirectory ? Optional.empty() : node.flatMap(files::find);
-        Optional<Entry> orphan = withRenamesBlocked(() -> {
+        Optional<Entry> orphan = mount.withRenamesBlocked(() -> {
             if (open.isPresent())
                 return mount.remote().deleteOpen(child(directory, name), remoteEntry -> isSameFile(remoteEntry, node));
-            mount.remote().delete(child(directory, name));
+            if (!mount.remote().delete(child(directory, name))) throw FileApi.notFound(child(directory, name));
             return Optional.empty();
         });
         mount.nodes().remove(directory, name);
@@ -250,9 +218,7 @@ final class NamespaceCalls {
      * the notification may still be in flight.
      */
     private boolean isSameFile(Entry remoteEntry, Optional<Inode> node) {
-        return node.isPresent()
-                && mount.attributes().of(remoteEntry).inode()
-                        == node.get().attributes().inode();
+        return node.isPresent() && mount.isEntryOf(node.get(), remoteEntry);
     }
 
     private void onUnlinked(Inode node) {

@@ -3,6 +3,7 @@ package dev.kelpfs.s3;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForwardingFileTree;
+import dev.kelpfs.fs.Changes.Step;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Collection;

@@ -8,6 +8,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForwardingFileTree;
+import dev.kelpfs.fs.Changes.Step;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.wire.filer.Entry;

@@ -14,6 +14,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForwardingFileTree;
+import dev.kelpfs.fs.Changes.Step;
 import dev.kelpfs.s3.encryption.KeySource;
 import dev.kelpfs.s3.encryption.RewrapJob;
 import dev.kelpfs.s3.kms.KeyManagement;

@@ -1,6 +1,6 @@
 package dev.kelpfs.sftp;
 
-import dev.kelpfs.sftp.tree.TreeChannel;
+import dev.kelpfs.nio.KelpFileChannel;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -19,7 +19,7 @@ final class AtomicScpFileOpener extends DefaultScpFileOpener {
     public OutputStream openWrite(
             Session session, Path file, long size, Set<PosixFilePermission> permissions, OpenOption... options)
             throws IOException {
-        TreeChannel channel = (TreeChannel) file.getFileSystem()
+        KelpFileChannel channel = (KelpFileChannel) file.getFileSystem()
                 .provider()
                 .newByteChannel(
                         file,
@@ -43,7 +43,7 @@ final class AtomicScpFileOpener extends DefaultScpFileOpener {
 
             @Override
             public void close() throws IOException {
-                if (written != size) channel.interrupt();
+                if (written != size) channel.abort();
                 super.close();
             }
         };

@@ -1,6 +1,6 @@
 package dev.kelpfs.sftp;
 
-import dev.kelpfs.sftp.user.SftpUser;
+import dev.kelpfs.nio.FileUser;
 import dev.kelpfs.sftp.user.SftpUsers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,7 +23,7 @@ import org.apache.sshd.server.session.ServerSession;
  * @param authorities the CAs whose certificates are accepted
  */
 record Authentication(SftpUsers users, List<PublicKey> authorities) {
-    private static final AttributeKey<SftpUser> USER = new AttributeKey<>();
+    private static final AttributeKey<FileUser> USER = new AttributeKey<>();
 
     /**
      * Parses the CA keys and creates an authenticator.
@@ -62,13 +62,13 @@ record Authentication(SftpUsers users, List<PublicKey> authorities) {
                 && accept(session, users.byCertificate(name));
     }
 
-    private static boolean accept(ServerSession session, Optional<SftpUser> user) {
+    private static boolean accept(ServerSession session, Optional<FileUser> user) {
         user.ifPresent(found -> session.setAttribute(USER, found));
         return user.isPresent();
     }
 
-    static SftpUser userOf(SessionContext session) {
-        SftpUser user = session.getAttribute(USER);
+    static FileUser userOf(SessionContext session) {
+        FileUser user = session.getAttribute(USER);
         if (user == null) throw new IllegalStateException("the session is not authenticated");
         return user;
     }

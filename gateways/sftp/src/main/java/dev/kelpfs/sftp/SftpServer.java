@@ -14,13 +14,12 @@ import dev.kelpfs.filesystem.RemoteFileTree;
 import dev.kelpfs.http.ListenAddresses;
 import dev.kelpfs.identity.FileAccess;
 import dev.kelpfs.identity.stored.StoredIdentities;
+import dev.kelpfs.nio.KelpFileSystem;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.sftp.key.HostKeys;
 import dev.kelpfs.sftp.key.JdkKeys;
-import dev.kelpfs.sftp.tree.SessionFiles;
-import dev.kelpfs.sftp.tree.TreeFileSystem;
 import dev.kelpfs.sftp.user.SftpUsers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -105,7 +104,7 @@ public final class SftpServer {
         SshServer ssh = SshServer.setUpDefaultServer();
         // Added before the SSH server so that it closes after the sessions and waits for interrupted uploads to be
         // saved.
-        ExecutorService cleanupExecutor = server.addComponent(Executors.newThreadPerTaskExecutor(
+        ExecutorService salvages = server.addComponent(Executors.newThreadPerTaskExecutor(
                 Thread.ofVirtual().name("kelp-sftp-leftover-", 0).factory()));
         ssh.setKeyPairProvider(KeyPairProvider.wrap(hostKeys(config, files, environment)));
         ssh.addSessionListener(new SessionLimiter());
@@ -125,10 +124,13 @@ public final class SftpServer {
 
             @Override
             public FileSystem createFileSystem(SessionContext session) throws IOException {
-                SessionFiles sessionFiles = new SessionFiles(
-                        files, environment.clock(), environment.random(), Authentication.userOf(session));
-                sessionFiles.ensureHome();
-                return new TreeFileSystem(sessionFiles, cleanupExecutor);
+                return KelpFileSystem.forTransfers(
+                        files,
+                        Authentication.userOf(session),
+                        Thread::startVirtualThread,
+                        salvages,
+                        environment.clock(),
+                        environment.random());
             }
         });
         listen(server, config, ssh);

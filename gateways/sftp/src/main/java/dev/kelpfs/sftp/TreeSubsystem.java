@@ -1,8 +1,7 @@
 package dev.kelpfs.sftp;
 
-import dev.kelpfs.sftp.tree.SftpErrors;
-import dev.kelpfs.sftp.tree.TreeChannel;
-import dev.kelpfs.sftp.tree.TreeFileSystem;
+import dev.kelpfs.nio.KelpFileChannel;
+import dev.kelpfs.nio.KelpFileSystem;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.channels.Channel;
@@ -11,7 +10,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -69,14 +70,17 @@ final class TreeSubsystem extends SftpSubsystem {
                 Set<? extends OpenOption> options,
                 FileAttribute<?>... attributes)
                 throws IOException {
-            return file.getFileSystem().provider().newByteChannel(file, options, attributes);
+            Set<OpenOption> all = new HashSet<>(options);
+            // The SSH library would append at the size that it sees, and overwrite other clients' appends.
+            if (handle != null && handle.isOpenAppend()) all.add(StandardOpenOption.APPEND);
+            return file.getFileSystem().provider().newByteChannel(file, all, attributes);
         }
 
         @Override
         public void syncFileData(
                 SftpSubsystemProxy subsystem, FileHandle handle, Path file, String name, Channel channel)
                 throws IOException {
-            ((TreeChannel) channel).sync();
+            if (channel instanceof KelpFileChannel open && open.isWritable()) open.force(true);
         }
 
         @Override
@@ -101,13 +105,13 @@ final class TreeSubsystem extends SftpSubsystem {
     @Override
     protected NavigableMap<String, Object> getAttributes(Path file, int flags, LinkOption... options)
             throws IOException {
-        return TreeFileSystem.attributes(file, options);
+        return KelpFileSystem.attributes(file, options);
     }
 
     @Override
     protected Map<String, Object> doFStat(int id, String handle, int flags) throws IOException {
         return validateHandle(handle, handles.get(handle), Handle.class) instanceof FileHandle file
-                ? ((TreeChannel) file.getFileChannel()).attributes()
+                ? ((KelpFileChannel) file.getFileChannel()).attributes()
                 : super.doFStat(id, handle, flags);
     }
 
@@ -115,9 +119,10 @@ final class TreeSubsystem extends SftpSubsystem {
     protected void doFSetStat(int id, String handle, Map<String, ?> attributes) throws IOException {
         Handle known = validateHandle(handle, handles.get(handle), Handle.class);
         if (known instanceof FileHandle file
-                && file.getFileChannel() instanceof TreeChannel channel
+                && file.getFileChannel() instanceof KelpFileChannel channel
                 && channel.isWritable()) {
-            for (Map.Entry<String, ?> each : attributes.entrySet()) channel.change(each.getKey(), each.getValue());
+            for (Map.Entry<String, ?> each : attributes.entrySet())
+                channel.setAttribute(each.getKey(), each.getValue());
         } else {
             super.doFSetStat(id, handle, attributes);
         }
@@ -176,7 +181,7 @@ final class TreeSubsystem extends SftpSubsystem {
     public void destroy(ChannelSession channel) {
         // Close the file system first; otherwise the SSH library would close all handles normally and commit incomplete
         // uploads.
-        if (fileSystem instanceof TreeFileSystem files) files.close();
+        if (fileSystem instanceof KelpFileSystem files) files.close();
         super.destroy(channel);
     }
 }

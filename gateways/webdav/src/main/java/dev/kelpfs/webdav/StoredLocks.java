@@ -3,6 +3,7 @@ package dev.kelpfs.webdav;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.webdav.Locks.Submitted;
 import dev.kelpfs.wire.filer.Entry;
@@ -52,7 +53,7 @@ record StoredLocks(FileTree files, InstantSource clock) {
     }
 
     /** Updates the lock table in a transaction, which must hold the filer's lock on the affected path. */
-    private void change(FileTree.Changes changes, UnaryOperator<List<Lock>> change) throws IOException {
+    private void change(Changes changes, UnaryOperator<List<Lock>> change) throws IOException {
         Optional<Entry> file = changes.find(FILE);
         List<Lock> changed = change.apply(new ArrayList<>(of(file).all()));
         if (changed.size() > MAX_LOCKS)

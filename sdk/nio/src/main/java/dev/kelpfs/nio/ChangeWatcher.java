@@ -2,6 +2,7 @@ package dev.kelpfs.nio;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.filerclient.ChangeStream;
+import dev.kelpfs.fs.FilerFiles;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
@@ -30,20 +31,22 @@ final class ChangeWatcher implements WatchService {
     /** Maximum number of pending events per key. Further events are replaced by OVERFLOW, as on other file systems. */
     private static final int MAX_EVENTS = 512;
 
-    private final FilerRequests files;
+    private final FilerFiles files;
     private final BlockingQueue<Key> ready = new LinkedBlockingQueue<>();
     private final Set<Key> keys = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    ChangeWatcher(FilerRequests files) {
+    ChangeWatcher(FilerFiles files) {
         this.files = files;
     }
 
     WatchKey register(KelpPath directory, WatchEvent.Kind<?>... events) throws IOException {
         requireOpen();
-        KelpFileAttributes attributes = new KelpFileAttributes(files.existing(directory.remote()));
-        if (!attributes.isDirectory()) throw new NotDirectoryException(directory.toString());
-        Key key = new Key(directory, Set.of(events), files.changes(directory.remote(), "watcher"));
+        if (!directory.attributes(false).isDirectory()) throw new NotDirectoryException(directory.toString());
+        Key key = new Key(
+                directory,
+                Set.of(events),
+                files.follow("watcher", directory.entryPath(), files.client().latestChangeNanos()));
         keys.add(key);
         Thread thread = new Thread(key::follow, "kelp-watcher");
         thread.setDaemon(true);
@@ -91,6 +94,7 @@ final class ChangeWatcher implements WatchService {
 
     private final class Key implements WatchKey {
         private final KelpPath directory;
+        private final String watched;
         private final Set<WatchEvent.Kind<?>> kinds;
         private final ChangeStream changes;
 
@@ -105,6 +109,7 @@ final class ChangeWatcher implements WatchService {
 
         Key(KelpPath directory, Set<WatchEvent.Kind<?>> kinds, ChangeStream changes) {
             this.directory = directory;
+            this.watched = directory.entryPath().toString();
             this.kinds = kinds;
             this.changes = changes;
         }
@@ -125,9 +130,9 @@ final class ChangeWatcher implements WatchService {
         private void add(SubscribeMetadataResponse change) {
             EventNotification event = change.getEventNotification();
             boolean wasInDirectory =
-                    event.hasOldEntry() && change.getDirectory().equals(directory.remote());
+                    event.hasOldEntry() && change.getDirectory().equals(watched);
             String newParent = event.getNewParentPath().isEmpty() ? change.getDirectory() : event.getNewParentPath();
-            boolean isInDirectory = event.hasNewEntry() && newParent.equals(directory.remote());
+            boolean isInDirectory = event.hasNewEntry() && newParent.equals(watched);
             Entry old = event.getOldEntry();
             Entry changed = event.getNewEntry();
             if (wasInDirectory && isInDirectory && old.getName().equals(changed.getName())) {

@@ -38,12 +38,14 @@ final class ClusterStore extends FileStore {
 
     @Override
     public long getTotalSpace() throws IOException {
-        return fileSystem.files().space().getTotalSize();
+        return fileSystem.filerFiles().client().statistics().getTotalSize();
     }
 
     @Override
     public long getUsableSpace() throws IOException {
-        return Math.max(0, getTotalSpace() - fileSystem.files().space().getUsedSize());
+        return Math.max(
+                0,
+                getTotalSpace() - fileSystem.filerFiles().client().statistics().getUsedSize());
     }
 
     @Override

@@ -1,39 +1,27 @@
 package dev.kelpfs.nio;
 
-import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Path;
 import java.util.Iterator;
-import java.util.List;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Streams a directory's entries in name order, one page at a time. Not thread-safe. */
+/** Streams a directory's entries one page at a time, followed by the session's uncommitted new files. Not thread-safe. */
 @SuppressWarnings("IterableAndIterator") // A DirectoryStream is iterated only once, which iterator() enforces.
 final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
-    private static final int PAGE = 1000;
-
-    private final FilerRequests files;
-    private final String directory;
-    private final KelpPath base;
+    private final FileSession.Contents contents;
+    private final KelpPath directory;
     private final Filter<? super Path> filter;
-    private Iterator<Entry> page = List.<Entry>of().iterator();
-    private String last = "";
     private @Nullable Path next;
     private boolean isStarted;
     private boolean isEnded;
 
-    /**
-     * Creates a stream.
-     *
-     * @param base the path against which entry names are resolved
-     */
-    EntryStream(FilerRequests files, String directory, KelpPath base, Filter<? super Path> filter) {
-        this.files = files;
+    EntryStream(KelpPath directory, Filter<? super Path> filter) throws IOException {
+        this.contents = directory.session().list(directory.entryPath());
         this.directory = directory;
-        this.base = base;
         this.filter = filter;
     }
 
@@ -50,14 +38,9 @@ final class EntryStream implements DirectoryStream<Path>, Iterator<Path> {
     public boolean hasNext() {
         try {
             while (next == null && !isEnded) {
-                if (!page.hasNext()) page = files.list(directory, last, PAGE).iterator();
-                if (page.hasNext()) {
-                    last = page.next().getName();
-                    Path path = base.resolve(base.getFileSystem().getPath(last));
-                    if (filter.accept(path)) next = path;
-                } else {
-                    isEnded = true;
-                }
+                Optional<KelpPath> path = contents.next().map(directory::child);
+                isEnded = path.isEmpty();
+                if (path.isPresent() && filter.accept(path.get())) next = path.get();
             }
         } catch (IOException e) {
             throw new DirectoryIteratorException(e);

@@ -8,7 +8,10 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.EnumSet;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -21,10 +24,36 @@ record KelpFileAttributes(Entry entry) implements PosixFileAttributes {
         return entry.getAttributes();
     }
 
-    static int mode(Set<PosixFilePermission> permissions) {
+    static int mode(Set<?> permissions) {
         int mode = 0;
-        for (PosixFilePermission permission : permissions) mode |= 1 << (PERMISSIONS.length - 1 - permission.ordinal());
+        for (Object each : permissions) mode |= 1 << (PERMISSIONS.length - 1 - ((PosixFilePermission) each).ordinal());
         return mode;
+    }
+
+    /**
+     * Returns the attributes of a view by name.
+     *
+     * @param view {@code basic}, {@code owner}, {@code posix}, or {@code unix} for all
+     */
+    NavigableMap<String, Object> byName(String view) {
+        NavigableMap<String, Object> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        if (!view.equals("basic")) all.put("owner", owner());
+        if (view.equals("owner")) return all;
+        all.put("size", size());
+        all.put("isDirectory", isDirectory());
+        all.put("isRegularFile", isRegularFile());
+        all.put("isSymbolicLink", isSymbolicLink());
+        all.put("isOther", isOther());
+        all.put("lastModifiedTime", lastModifiedTime());
+        all.put("lastAccessTime", lastAccessTime());
+        all.put("creationTime", creationTime());
+        all.put("fileKey", fileKey());
+        if (view.equals("basic")) return all;
+        all.put("permissions", permissions());
+        all.put("group", group());
+        if (view.equals("unix"))
+            all.putAll(Map.of("uid", attributes().getUid(), "gid", attributes().getGid()));
+        return all;
     }
 
     @Override
@@ -61,7 +90,9 @@ record KelpFileAttributes(Entry entry) implements PosixFileAttributes {
 
     @Override
     public FileTime creationTime() {
-        return time(attributes().getCrtime(), attributes().getCrtimeNs());
+        return attributes().getCrtime() == 0
+                ? lastModifiedTime()
+                : time(attributes().getCrtime(), attributes().getCrtimeNs());
     }
 
     private static FileTime time(long seconds, int nanos) {
@@ -80,17 +111,19 @@ record KelpFileAttributes(Entry entry) implements PosixFileAttributes {
 
     @Override
     public boolean isSymbolicLink() {
-        return (attributes().getFileMode() & EntryMode.SYMLINK) != 0;
+        return SymbolicLinks.isLink(entry);
     }
 
     @Override
     public boolean isOther() {
-        return (attributes().getFileMode() & (EntryMode.DEVICE | EntryMode.NAMED_PIPE | EntryMode.SOCKET)) != 0;
+        return (attributes().getFileMode()
+                        & (EntryMode.DEVICE | EntryMode.CHARACTER_DEVICE | EntryMode.NAMED_PIPE | EntryMode.SOCKET))
+                != 0;
     }
 
     @Override
     public long size() {
-        return EntryContent.size(entry);
+        return isSymbolicLink() ? attributes().getSymlinkTargetBytes().size() : EntryContent.size(entry);
     }
 
     /** Returns the inode number, which is preserved when the file is moved. */

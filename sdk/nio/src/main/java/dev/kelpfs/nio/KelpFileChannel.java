@@ -1,11 +1,10 @@
 package dev.kelpfs.nio;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
-import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.PosixLockRange;
-import dev.kelpfs.wire.kelp.EntryModification;
+import dev.kelpfs.fs.FileLocks;
+import dev.kelpfs.fs.OpenFile;
+import dev.kelpfs.nio.OpenFiles.Shared;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -15,68 +14,63 @@ import java.nio.channels.FileLock;
 import java.nio.channels.FileLockInterruptionException;
 import java.nio.channels.NonReadableChannelException;
 import java.nio.channels.NonWritableChannelException;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
-import java.time.Instant;
-import java.time.InstantSource;
+import java.nio.file.OpenOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.Optional;
+import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An open file. Writes are buffered up to 4 MiB and flushed by {@link #force}, a read, or {@link #close}, which is also
- * when failures surface. Other clients see each flush atomically. Read-ahead grows as long as reads stay sequential.
- * Thread-safe; calls are serialized.
+ * A channel on an {@link OpenFile}. Writes are committed by {@link #force} and {@link #close}, which is also when
+ * failures surface, and an application's at least every 4 MiB. Other clients see each commit atomically. Thread-safe.
  */
-final class KelpFileChannel extends FileChannel {
-    private static final int WRITE_BYTES = 4 << 20;
-    private static final int INITIAL_READ_BYTES = 64 << 10;
-    private static final int MAX_READ_BYTES = 4 << 20;
+public final class KelpFileChannel extends FileChannel {
+    /** Buffered bytes at which an application's writes are committed. */
+    private static final int COMMIT_BYTES = 4 << 20;
+
+    /** Buffered bytes at which a transfer's scattered writes are uploaded. */
+    private static final int SPILL_BYTES = 16 << 20;
+
     private static final int TRANSFER_BYTES = 1 << 20;
-    private static final byte[] EMPTY = new byte[0];
+    private static final AtomicLong LOCK_OWNERS = new AtomicLong();
 
-    /** Access granted by the open options. */
-    record Access(boolean reads, boolean writes, boolean appends, boolean isSynced, boolean deletesOnClose) {}
-
-    private final FilerRequests files;
-    private final String path;
-    private final Access access;
-    private final InstantSource clock;
-
-    private final Set<KelpFileLock> locks = ConcurrentHashMap.newKeySet();
-
-    @GuardedBy("this")
-    private Entry entry;
+    private final FileSession session;
+    private final OpenFiles open;
+    private final Shared shared;
+    private final boolean reads;
+    private final boolean writes;
+    private final Set<OpenOption> options;
+    private volatile boolean isAborted;
 
     @GuardedBy("this")
     private long position;
-    /**
-     * Write buffer. Its first {@link #bufferedBytes} bytes are pending and will be written at file offset
-     * {@link #writeOffset}.
-     */
-    @GuardedBy("this")
-    private byte[] writeBuffer = EMPTY;
 
-    @GuardedBy("this")
-    private int bufferedBytes;
+    KelpFileChannel(
+            FileSession session,
+            OpenFiles open,
+            Shared shared,
+            boolean reads,
+            boolean writes,
+            Set<? extends OpenOption> options) {
+        this.session = session;
+        this.open = open;
+        this.shared = shared;
+        this.reads = reads;
+        this.writes = writes;
+        this.options = Set.copyOf(options);
+    }
 
-    @GuardedBy("this")
-    private long writeOffset;
-    /** Read-ahead buffer, holding the file content that starts at {@link #readOffset}. */
-    @GuardedBy("this")
-    private byte[] read = EMPTY;
-
-    @GuardedBy("this")
-    private long readOffset;
-
-    KelpFileChannel(FilerRequests files, String path, Entry entry, Access access, InstantSource clock) {
-        this.files = files;
-        this.path = path;
-        this.entry = entry;
-        this.access = access;
-        this.clock = clock;
+    /** Runs an operation under the file's monitor. */
+    private <T> T locked(FileSession.Work<T> work) throws IOException {
+        synchronized (shared) {
+            return session.translated(shared.path(), work);
+        }
     }
 
     @Override
@@ -99,52 +93,26 @@ final class KelpFileChannel extends FileChannel {
     }
 
     @Override
-    public synchronized int read(ByteBuffer target, long at) throws IOException {
+    public int read(ByteBuffer target, long at) throws IOException {
         requireOpen();
-        if (!access.reads) throw new NonReadableChannelException();
+        if (!reads) throw new NonReadableChannelException();
         if (at < 0) throw new IllegalArgumentException("negative position " + at);
-        if (EntryMode.isDirectory(entry)) throw new IOException(path + " is a directory");
-        flush(false);
-        if (at >= EntryContent.size(entry)) refresh();
-        long size = EntryContent.size(entry);
-        if (at >= size) return -1;
         if (!target.hasRemaining()) return 0;
-        if (at < readOffset || at >= readOffset + read.length) fetch(at, size, target.remaining());
-        int from = (int) (at - readOffset);
-        int count = Math.min(target.remaining(), read.length - from);
-        target.put(read, from, count);
-        return count;
-    }
-
-    @GuardedBy("this")
-    private void fetch(long at, long size, int requested) throws IOException {
-        boolean isSequential = read.length > 0 && at == readOffset + read.length;
-        int readAhead = isSequential ? Math.min(MAX_READ_BYTES, read.length * 2) : INITIAL_READ_BYTES;
-        int length = (int) Math.min(size - at, Math.max(readAhead, Math.min(requested, MAX_READ_BYTES)));
-        entry = files.readable(path, entry);
-        read = files.read(entry, at, length);
-        readOffset = at;
-    }
-
-    /** Reloads the entry to pick up other clients' changes, unless the path now refers to a different file. */
-    @GuardedBy("this")
-    private void refresh() throws IOException {
-        Optional<Entry> now = files.find(path);
-        if (now.isPresent()
-                && now.get().getAttributes().getInode() == entry.getAttributes().getInode()) take(now.get());
-    }
-
-    @GuardedBy("this")
-    private void take(Entry now) {
-        entry = now;
-        read = EMPTY;
+        int count = locked(() -> {
+                    if (EntryMode.isDirectory(shared.file.stored()))
+                        throw new IOException(shared.path() + " is a directory");
+                    if (at >= shared.file.size() && !open.isTransfer) shared.refresh();
+                    return shared.file.read(at, target.remaining());
+                })
+                .copyTo(target);
+        return count == 0 ? -1 : count;
     }
 
     @Override
     public synchronized int write(ByteBuffer source) throws IOException {
-        if (access.appends) position = size();
-        int count = write(source, position);
-        position += count;
+        boolean appends = options.contains(StandardOpenOption.APPEND);
+        int count = source.remaining();
+        position = write(source, position, appends);
         return count;
     }
 
@@ -156,50 +124,35 @@ final class KelpFileChannel extends FileChannel {
     }
 
     @Override
-    public synchronized int write(ByteBuffer source, long at) throws IOException {
-        requireWritable();
+    public int write(ByteBuffer source, long at) throws IOException {
         if (at < 0) throw new IllegalArgumentException("negative position " + at);
-        int count = source.remaining();
-        long next = at;
-        while (source.hasRemaining()) {
-            if (bufferedBytes > 0 && (next != writeOffset + bufferedBytes || bufferedBytes == WRITE_BYTES))
-                flush(false);
-            if (bufferedBytes == 0) writeOffset = next;
-            int part = Math.min(source.remaining(), WRITE_BYTES - bufferedBytes);
-            if (writeBuffer.length < bufferedBytes + part) {
-                writeBuffer = Arrays.copyOf(
-                        writeBuffer, Math.min(WRITE_BYTES, Math.max(bufferedBytes + part, writeBuffer.length * 2)));
+        return (int) (write(source, at, false) - at);
+    }
+
+    /** Writes all remaining bytes, and returns the offset after them. */
+    private long write(ByteBuffer source, long at, boolean appends) throws IOException {
+        requireWritable();
+        long end = at + source.remaining();
+        return locked(() -> {
+            OpenFile file = shared.file;
+            try {
+                if (file.needsCommitBefore(appends)) shared.commit(false);
+                while (source.hasRemaining()) {
+                    if (open.isTransfer && file.bufferedBytes() >= SPILL_BYTES) file.spill();
+                    ByteBuffer part = source.slice(source.position(), Math.min(source.remaining(), COMMIT_BYTES));
+                    if (appends) file.append(part);
+                    else file.write(end - source.remaining(), part);
+                    source.position(source.position() + part.limit());
+                    if (!open.isTransfer && file.bufferedBytes() >= COMMIT_BYTES) shared.commit(false);
+                }
+            } catch (IOException e) {
+                if (open.isTransfer) shared.lostWrite = e;
+                throw e;
             }
-            source.get(writeBuffer, bufferedBytes, part);
-            bufferedBytes += part;
-            next += part;
-        }
-        if (access.isSynced) flush(true);
-        return count;
-    }
-
-    @GuardedBy("this")
-    private void flush(boolean synced) throws IOException {
-        if (bufferedBytes == 0) return;
-        EntryModification.Builder change = modification().setModifiedNs(now()).setDurable(synced);
-        // If other clients have appended in the meantime, the filer places this data after theirs.
-        if (access.appends) change.setAppendedAt(writeOffset);
-        byte[] content = Arrays.copyOf(writeBuffer, bufferedBytes);
-        // Clear the buffer first, so that a failed flush is reported once and its stale data is never written later.
-        bufferedBytes = 0;
-        take(files.write(change, content, writeOffset, synced));
-    }
-
-    @GuardedBy("this")
-    private EntryModification.Builder modification() {
-        return EntryModification.newBuilder()
-                .setPath(path)
-                .setInode(entry.getAttributes().getInode());
-    }
-
-    private long now() {
-        Instant now = clock.instant();
-        return FilerRequests.nanos(now.getEpochSecond(), now.getNano());
+            if (options.contains(StandardOpenOption.SYNC) || options.contains(StandardOpenOption.DSYNC))
+                shared.commit(true);
+            return appends ? file.size() : end;
+        });
     }
 
     @Override
@@ -217,30 +170,57 @@ final class KelpFileChannel extends FileChannel {
     }
 
     @Override
-    public synchronized long size() throws IOException {
+    public long size() throws IOException {
         requireOpen();
-        if (bufferedBytes == 0) refresh();
-        return Math.max(EntryContent.size(entry), bufferedBytes == 0 ? 0 : writeOffset + bufferedBytes);
+        return locked(() -> {
+            if (!open.isTransfer) shared.refresh();
+            return shared.file.size();
+        });
     }
 
     @Override
     public synchronized FileChannel truncate(long size) throws IOException {
         requireWritable();
         if (size < 0) throw new IllegalArgumentException("negative size " + size);
-        flush(false);
-        if (size < size())
-            take(files.modify(modification().setCutTo(size).setModifiedNs(now()).build()));
+        if (size < size()) setAttribute("size", size);
         position = Math.min(position, size);
         return this;
     }
 
-    /** Flushes the file's content and metadata to disk, so that they survive a power loss. */
+    /** Returns the file's attributes, by their names in the {@code unix} view. */
+    public NavigableMap<String, Object> attributes() {
+        return new KelpFileAttributes(shared.attributes()).byName("unix");
+    }
+
+    /** Sets an attribute, even if the file has been renamed. A larger {@code size} extends it with zeros. */
+    public void setAttribute(String name, Object value) throws IOException {
+        requireWritable();
+        locked(() -> {
+            if (!name.equals("size")) {
+                AttributeChange attribute = AttributeChange.of(name, value);
+                shared.file.change(change -> attribute.apply(shared.attributes(), change));
+            } else if (((Number) value).longValue() != shared.file.size()) {
+                if (shared.file.needsCommitBefore(false)) shared.commit(false);
+                shared.file.resize(((Number) value).longValue());
+            }
+            return open.isTransfer || commit(false);
+        });
+    }
+
+    public boolean isWritable() {
+        return writes;
+    }
+
+    /** Commits the file's content and metadata, so that they survive a power loss. */
     @Override
-    public synchronized void force(boolean withAttributes) throws IOException {
+    public void force(boolean withAttributes) throws IOException {
         requireOpen();
-        flush(true);
-        if (!EntryMode.isDirectory(entry)) files.sync(path, entry);
-        files.modify(modification().setDurable(true).build());
+        locked(() -> commit(true));
+    }
+
+    private boolean commit(boolean durable) throws IOException {
+        shared.commit(durable);
+        return true;
     }
 
     @Override
@@ -272,7 +252,8 @@ final class KelpFileChannel extends FileChannel {
 
     @Override
     public MappedByteBuffer map(MapMode mode, long at, long size) {
-        throw new UnsupportedByFilersException("filer files cannot be memory-mapped; read " + path + " instead");
+        throw new UnsupportedByFilersException(
+                "filer files cannot be memory-mapped; read " + shared.path() + " instead");
     }
 
     @Override
@@ -287,32 +268,51 @@ final class KelpFileChannel extends FileChannel {
         return take(at, size, shared, false);
     }
 
-    /** Acquires a lock. Not synchronized, so that reads and writes can proceed while it waits. */
-    private @Nullable FileLock take(long at, long size, boolean shared, boolean waits) throws IOException {
+    /** Acquires a lock. Holds no monitor while it waits, so that reads and writes can proceed. */
+    private @Nullable FileLock take(long at, long size, boolean isShared, boolean waits) throws IOException {
         requireOpen();
-        if (shared && !access.reads) throw new NonReadableChannelException();
-        if (!shared && !access.writes) throw new NonWritableChannelException();
+        if (isShared && !reads) throw new NonReadableChannelException();
+        if (!isShared && !writes) throw new NonWritableChannelException();
         if (at < 0 || size <= 0)
             throw new IllegalArgumentException("invalid lock range: " + size + " bytes at position " + at);
+        FileLocks<Shared> locks =
+                open.locks.orElseThrow(() -> new UnsupportedByFilersException("transfers cannot lock files"));
+        KelpFileLock lock = new KelpFileLock(this, at, size, isShared, LOCK_OWNERS.incrementAndGet());
+        synchronized (shared) {
+            if (shared.heldLocks.stream().anyMatch(other -> other.overlaps(at, size)))
+                throw new OverlappingFileLockException();
+            shared.heldLocks.add(lock);
+        }
+        boolean isGranted = false;
         try {
-            Optional<PosixLockRange> range = files.locks().acquire(path, at, size, shared, waits);
-            if (range.isEmpty()) return null;
-            KelpFileLock lock = new KelpFileLock(this, at, size, shared, range.get());
-            locks.add(lock);
-            return lock;
+            isGranted = locks.acquire(shared, shared.path().toString(), lock.range, waits);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new FileLockInterruptionException();
+        } finally {
+            if (!isGranted) locked(() -> shared.heldLocks.remove(lock));
+        }
+        // The new holder must see the previous holder's writes.
+        if (isGranted) shared.refresh();
+        return isGranted ? lock : null;
+    }
+
+    boolean holds(KelpFileLock lock) {
+        synchronized (shared) {
+            return shared.heldLocks.contains(lock);
         }
     }
 
-    /** Releases a lock on the filer; called once per lock. Flushes first, so that the next holder sees all writes. */
-    void released(KelpFileLock lock, PosixLockRange range) throws IOException {
-        locks.remove(lock);
-        synchronized (this) {
-            flush(false);
-        }
-        files.locks().release(path, range);
+    /** Releases a lock if it is held. Commits first, so that the next holder sees all writes. */
+    void release(KelpFileLock lock) throws IOException {
+        locked(() -> {
+            if (!shared.heldLocks.remove(lock)) return false;
+            try {
+                return commit(false);
+            } finally {
+                open.locks.orElseThrow().release(shared, shared.path().toString(), lock.range);
+            }
+        });
     }
 
     private void requireOpen() throws IOException {
@@ -321,18 +321,28 @@ final class KelpFileChannel extends FileChannel {
 
     private void requireWritable() throws IOException {
         requireOpen();
-        if (!access.writes) throw new NonWritableChannelException();
+        if (!writes) throw new NonWritableChannelException();
+    }
+
+    /** Marks an upload as incomplete, so that closing the channel does not replace the old file. */
+    public void abort() {
+        isAborted = true;
     }
 
     @Override
     protected void implCloseChannel() throws IOException {
-        synchronized (this) {
-            if (access.deletesOnClose) {
-                files.delete(path);
-            } else {
-                flush(false);
+        session.translated(shared.path(), () -> {
+            try {
+                if (options.contains(StandardOpenOption.DELETE_ON_CLOSE)
+                        && !shared.isDeleted()
+                        && session.find(shared.path()).isPresent()) session.delete(shared.path());
+                for (KelpFileLock lock : locked(() -> List.copyOf(shared.heldLocks))) {
+                    if (lock.acquiredBy().equals(this)) release(lock);
+                }
+            } finally {
+                open.release(shared, writes, writes && !isAborted);
             }
-        }
-        for (KelpFileLock lock : locks) lock.releaseIfHeld();
+            return true;
+        });
     }
 }

@@ -1,6 +1,6 @@
 package dev.kelpfs.nio;
 
-import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.fs.FileLocks;
 import dev.kelpfs.wire.filer.PosixLockRange;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -8,33 +8,32 @@ import java.nio.channels.FileLock;
 
 /** A byte-range lock, released when its channel closes. Thread-safe. */
 final class KelpFileLock extends FileLock {
+    private static final int READ = 1;
+    private static final int WRITE = 2;
+
+    final PosixLockRange range;
     private final KelpFileChannel file;
-    private final PosixLockRange range;
 
-    @GuardedBy("this")
-    private boolean isReleased;
-
-    KelpFileLock(KelpFileChannel file, long at, long size, boolean isShared, PosixLockRange range) {
+    KelpFileLock(KelpFileChannel file, long at, long size, boolean isShared, long owner) {
         super(file, at, size, isShared);
         this.file = file;
-        this.range = range;
+        this.range = PosixLockRange.newBuilder()
+                .setOwner(owner)
+                .setStart(at)
+                .setEnd(size == Long.MAX_VALUE ? FileLocks.END_OF_FILE : at + size - 1)
+                .setType(isShared ? READ : WRITE)
+                .setPid((int) ProcessHandle.current().pid())
+                .build();
     }
 
     @Override
-    public synchronized boolean isValid() {
-        return !isReleased && file.isOpen();
+    public boolean isValid() {
+        return file.isOpen() && file.holds(this);
     }
 
     @Override
-    public synchronized void release() throws IOException {
+    public void release() throws IOException {
         if (!file.isOpen()) throw new ClosedChannelException();
-        releaseIfHeld();
-    }
-
-    /** Releases the lock if it is still held. */
-    synchronized void releaseIfHeld() throws IOException {
-        if (isReleased) return;
-        isReleased = true;
-        file.released(this, range);
+        file.release(this);
     }
 }

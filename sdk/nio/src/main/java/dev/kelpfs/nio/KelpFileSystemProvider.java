@@ -1,12 +1,8 @@
 package dev.kelpfs.nio;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.EntryMode;
-import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.filerclient.FilerClientOptions;
-import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.kelp.EntryModification;
+import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
@@ -22,11 +18,8 @@ import java.nio.file.FileStore;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystemAlreadyExistsException;
 import java.nio.file.FileSystemException;
-import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileSystemNotFoundException;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.NotLinkException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -39,9 +32,8 @@ import java.nio.file.attribute.FileAttributeView;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.spi.FileSystemProvider;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,14 +50,10 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>The authority is a filer address, {@code host:port} or {@code host:port.grpcPort}, or a comma-separated list of
- * them. The connection is opened on first use and stays open until the JVM exits or the file system is closed. Symbolic
- * links are followed only in the last path component. Thread-safe.
+ * them. The connection is opened on first use and stays open until the JVM exits or the file system is closed. Thread-safe.
  */
 public final class KelpFileSystemProvider extends FileSystemProvider {
     static final String SCHEME = "kelp";
-    private static final int MAX_LINKS = 40;
-    private static final int FILE_MODE = 0660;
-    private static final int DIRECTORY_MODE = 0770;
 
     /** Open file systems by address. */
     @GuardedBy("this")
@@ -102,10 +90,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     }
 
     private synchronized KelpFileSystem connect(URI uri) {
-        return open.computeIfAbsent(filer(uri), filer -> {
-            FilerClientOptions options = FilerClientOptions.of(ServerAddress.parseList(filer));
-            return new KelpFileSystem(this, filer, FilerClient.connect(options), options.clock());
-        });
+        return open.computeIfAbsent(filer(uri), filer -> KelpFileSystem.connect(this, filer));
     }
 
     private static String filer(URI uri) {
@@ -126,58 +111,22 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     @Override
     public FileChannel newFileChannel(Path path, Set<? extends OpenOption> options, FileAttribute<?>... attributes)
             throws IOException {
-        boolean appends = options.contains(StandardOpenOption.APPEND);
-        boolean writes = appends || options.contains(StandardOpenOption.WRITE);
-        boolean reads = options.contains(StandardOpenOption.READ) || !writes;
-        if (appends && (reads || options.contains(StandardOpenOption.TRUNCATE_EXISTING))) {
+        KelpPath file = KelpPath.of(path);
+        boolean isContradictory = options.contains(StandardOpenOption.APPEND)
+                && (options.contains(StandardOpenOption.READ)
+                        || options.contains(StandardOpenOption.TRUNCATE_EXISTING));
+        if (isContradictory && !file.session().isTransfer())
             throw new IllegalArgumentException("APPEND cannot be combined with READ or TRUNCATE_EXISTING");
-        }
-        boolean isSynced = options.contains(StandardOpenOption.SYNC) || options.contains(StandardOpenOption.DSYNC);
-        KelpPath kelpPath = KelpPath.of(path);
-        boolean isNew = writes && options.contains(StandardOpenOption.CREATE_NEW);
-        KelpPath target = isNew ? kelpPath : target(kelpPath);
-        FilerRequests files = kelpPath.getFileSystem().files();
-        Entry entry = isNew
-                ? files.create(target.remote(), mode(FILE_MODE, attributes), "")
-                : existing(files, target.remote(), writes && options.contains(StandardOpenOption.CREATE), attributes);
-        if (writes && EntryMode.isDirectory(entry))
-            throw new FileSystemException(path.toString(), null, "is a directory");
-        if (writes
-                && options.contains(StandardOpenOption.TRUNCATE_EXISTING)
-                && new KelpFileAttributes(entry).size() > 0) {
-            entry = files.modify(EntryModification.newBuilder()
-                    .setPath(target.remote())
-                    .setCutTo(0)
-                    .build());
-        }
-        return new KelpFileChannel(
-                files,
-                target.remote(),
-                entry,
-                new KelpFileChannel.Access(
-                        reads, writes, appends, isSynced, options.contains(StandardOpenOption.DELETE_ON_CLOSE)),
-                kelpPath.getFileSystem().clock());
+        return file.session().open(file.entryPath(), options, mode(file, -1, attributes));
     }
 
-    private static Entry existing(FilerRequests files, String path, boolean creates, FileAttribute<?>... attributes)
-            throws IOException {
-        Optional<Entry> found = files.find(path);
-        if (found.isPresent() || !creates) return found.orElseThrow(() -> new NoSuchFileException(path));
-        try {
-            return files.create(path, mode(FILE_MODE, attributes), "");
-        } catch (FileAlreadyExistsException e) {
-            return files.existing(path);
-        }
-    }
-
-    @SuppressWarnings("unchecked")
-    private static int mode(int defaultMode, FileAttribute<?>... attributes) {
+    /** Returns the requested permissions of a new entry. Transfer clients also send attributes that they set again later. */
+    private static int mode(KelpPath path, int defaultMode, FileAttribute<?>... attributes) {
         int mode = defaultMode;
         for (FileAttribute<?> attribute : attributes) {
-            if (!attribute.name().equals("posix:permissions")) {
+            if (attribute.name().endsWith("permissions")) mode = KelpFileAttributes.mode((Set<?>) attribute.value());
+            else if (!path.session().isTransfer())
                 throw new UnsupportedByFilersException("expected posix:permissions, got " + attribute.name());
-            }
-            mode = KelpFileAttributes.mode((Set<PosixFilePermission>) attribute.value());
         }
         return mode;
     }
@@ -185,88 +134,69 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     @Override
     public DirectoryStream<Path> newDirectoryStream(Path path, DirectoryStream.Filter<? super Path> filter)
             throws IOException {
-        KelpPath target = target(KelpPath.of(path));
-        FilerRequests files = target.getFileSystem().files();
-        if (!EntryMode.isDirectory(files.existing(target.remote()))) throw new NotDirectoryException(path.toString());
-        return new EntryStream(files, target.remote(), KelpPath.of(path), filter);
+        return new EntryStream(KelpPath.of(path), filter);
     }
 
     @Override
     public void createDirectory(Path path, FileAttribute<?>... attributes) throws IOException {
-        KelpPath kelpPath = KelpPath.of(path);
-        if (kelpPath.remote().equals("/")) throw new FileAlreadyExistsException("/");
-        kelpPath.getFileSystem()
-                .files()
-                .create(kelpPath.remote(), EntryMode.DIRECTORY | mode(DIRECTORY_MODE, attributes), "");
+        KelpPath directory = KelpPath.of(path);
+        int mode = mode(directory, directory.session().isTransfer() ? 0755 : 0770, attributes);
+        directory.session().create(directory.entryPath(), EntryMode.DIRECTORY | mode, "");
     }
 
     @Override
     public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attributes) throws IOException {
-        KelpPath kelpPath = KelpPath.of(link);
-        kelpPath.getFileSystem()
-                .files()
+        KelpPath path = KelpPath.of(link);
+        path.session()
                 .create(
-                        kelpPath.remote(),
-                        EntryMode.SYMLINK | mode(0777, attributes),
+                        path.entryPath(),
+                        EntryMode.SYMLINK | mode(path, 0777, attributes),
                         KelpPath.of(target).toString());
     }
 
     @Override
+    public void createLink(Path link, Path existing) throws IOException {
+        if (!link.getFileSystem().equals(existing.getFileSystem()))
+            throw new FileSystemException(
+                    link.toString(), existing.toString(), "source and target are on different filers");
+        KelpPath path = KelpPath.of(link);
+        path.session().createHardLink(path.entryPath(), KelpPath.of(existing).entryPath());
+    }
+
+    @Override
     public Path readSymbolicLink(Path link) throws IOException {
-        KelpPath kelpPath = KelpPath.of(link);
-        String target = kelpPath.getFileSystem()
-                .files()
-                .existing(kelpPath.remote())
-                .getAttributes()
-                .getSymlinkTarget();
+        String target =
+                KelpPath.of(link).attributes(false).entry().getAttributes().getSymlinkTarget();
         if (target.isEmpty()) throw new NotLinkException(link.toString());
-        return kelpPath.getFileSystem().getPath(target);
+        return link.getFileSystem().getPath(target);
     }
 
     @Override
     public void delete(Path path) throws IOException {
-        if (!deleteIfExists(path)) throw new NoSuchFileException(path.toString());
-    }
-
-    @Override
-    public boolean deleteIfExists(Path path) throws IOException {
-        KelpPath kelpPath = KelpPath.of(path);
-        return kelpPath.getFileSystem().files().delete(kelpPath.remote());
+        KelpPath.of(path).session().delete(KelpPath.of(path).entryPath());
     }
 
     @Override
     public void copy(Path source, Path target, CopyOption... options) throws IOException {
-        KelpPath from = List.of(options).contains(LinkOption.NOFOLLOW_LINKS)
-                ? KelpPath.of(source)
-                : target(KelpPath.of(source));
+        KelpPath from = KelpPath.of(source);
         KelpPath to = KelpPath.of(target);
-        if (List.of(options).contains(StandardCopyOption.ATOMIC_MOVE))
+        List<CopyOption> requested = List.of(options);
+        if (requested.contains(StandardCopyOption.ATOMIC_MOVE))
             throw new UnsupportedByFilersException("ATOMIC_MOVE is not a valid copy option");
-        FilerRequests files = from.getFileSystem().files();
-        Entry entry = files.existing(from.remote());
-        if (from.getFileSystem() == to.getFileSystem() && from.remote().equals(to.remote())) return;
-        boolean replaces = List.of(options).contains(StandardCopyOption.REPLACE_EXISTING);
-        Optional<Entry> existingTarget = to.getFileSystem().files().find(to.remote());
-        if (existingTarget.isPresent() && !replaces) throw new FileAlreadyExistsException(target.toString());
-        KelpFileAttributes attributes = new KelpFileAttributes(entry);
-        boolean isFile = attributes.isRegularFile();
+        KelpFileAttributes attributes = from.attributes(KelpPath.followsLinks(options));
+        if (from.toRealPath(KelpPath.followsLinks(options) ? new LinkOption[0] : LinkOption.values())
+                .equals(to.toAbsolutePath().normalize())) return;
+        boolean replaces = requested.contains(StandardCopyOption.REPLACE_EXISTING);
+        Optional<KelpFileAttributes> old = to.session().find(to.entryPath()).map(KelpFileAttributes::new);
+        if (old.isPresent() && !replaces) throw new FileAlreadyExistsException(target.toString());
         // A file replaces a file atomically; in all other cases the target must be deleted first.
-        if (existingTarget.isPresent() && !(isFile && new KelpFileAttributes(existingTarget.get()).isRegularFile()))
-            deleteIfExists(to);
-        if (isFile) {
-            files.copy(from.remote(), entry, to.getFileSystem().files(), to.remote(), replaces);
-        } else {
-            to.getFileSystem()
-                    .files()
-                    .create(
-                            to.remote(),
-                            entry.getAttributes().getFileMode(),
-                            entry.getAttributes().getSymlinkTarget());
-        }
-        if (List.of(options).contains(StandardCopyOption.COPY_ATTRIBUTES)) {
-            new AttributeView("posix", to, LinkOption.NOFOLLOW_LINKS)
+        if (old.isPresent() && !(attributes.isRegularFile() && old.get().isRegularFile())) deleteIfExists(to);
+        FuseAttributes stored = attributes.entry().getAttributes();
+        if (attributes.isRegularFile()) from.session().copy(from.entryPath(), to.session(), to.entryPath(), replaces);
+        else to.session().create(to.entryPath(), stored.getFileMode(), stored.getSymlinkTarget());
+        if (requested.contains(StandardCopyOption.COPY_ATTRIBUTES))
+            new AttributeView("posix", to, false)
                     .setTimes(attributes.lastModifiedTime(), attributes.lastAccessTime(), null);
-        }
     }
 
     /**
@@ -280,35 +210,27 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         List<CopyOption> requested = List.of(options);
         boolean replaces = requested.contains(StandardCopyOption.REPLACE_EXISTING)
                 || requested.contains(StandardCopyOption.ATOMIC_MOVE);
-        if (from.getFileSystem() != to.getFileSystem()) {
-            if (requested.contains(StandardCopyOption.ATOMIC_MOVE)) {
-                throw new AtomicMoveNotSupportedException(
-                        source.toString(), target.toString(), "source and target are on different filers");
-            }
-            if (!from.getFileSystem().files().list(from.remote(), "", 1).isEmpty())
-                throw new DirectoryNotEmptyException(source.toString());
-            copy(
-                    source,
-                    target,
-                    replaces
-                            ? new CopyOption[] {
-                                StandardCopyOption.COPY_ATTRIBUTES,
-                                LinkOption.NOFOLLOW_LINKS,
-                                StandardCopyOption.REPLACE_EXISTING
-                            }
-                            : new CopyOption[] {StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS});
-            delete(source);
+        if (from.getFileSystem() == to.getFileSystem()) {
+            from.session().rename(from.entryPath(), to.entryPath(), replaces);
             return;
         }
-        if (!from.remote().equals(to.remote())) from.getFileSystem().files().move(from.remote(), to.remote(), replaces);
+        if (requested.contains(StandardCopyOption.ATOMIC_MOVE))
+            throw new AtomicMoveNotSupportedException(
+                    source.toString(), target.toString(), "source and target are on different filers");
+        if (from.attributes(false).isDirectory()
+                && from.session().list(from.entryPath()).next().isPresent())
+            throw new DirectoryNotEmptyException(source.toString());
+        List<CopyOption> copying = new ArrayList<>(requested);
+        copying.addAll(List.of(StandardCopyOption.COPY_ATTRIBUTES, LinkOption.NOFOLLOW_LINKS));
+        copy(source, target, copying.toArray(new CopyOption[0]));
+        delete(source);
     }
 
     @Override
     public boolean isSameFile(Path first, Path second) throws IOException {
-        if (first.equals(second)) return true;
-        if (!(first instanceof KelpPath a) || !(second instanceof KelpPath b) || a.getFileSystem() != b.getFileSystem())
-            return false;
-        return realPath(a).equals(realPath(b));
+        return first.equals(second)
+                || (first.getFileSystem().equals(second.getFileSystem())
+                        && first.toRealPath().equals(second.toRealPath()));
     }
 
     @Override
@@ -319,8 +241,9 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
 
     @Override
     public FileStore getFileStore(Path path) throws IOException {
-        attributes(KelpPath.of(path));
-        return new ClusterStore(KelpPath.of(path).getFileSystem());
+        KelpPath file = KelpPath.of(path);
+        file.attributes(true);
+        return new ClusterStore(file.getFileSystem());
     }
 
     /**
@@ -329,7 +252,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
      */
     @Override
     public void checkAccess(Path path, AccessMode... modes) throws IOException {
-        KelpFileAttributes attributes = attributes(KelpPath.of(path));
+        KelpFileAttributes attributes = KelpPath.of(path).attributes(true);
         boolean isSearchable = (attributes.entry().getAttributes().getFileMode() & EntryMode.SEARCHABLE) != 0;
         if (List.of(modes).contains(AccessMode.EXECUTE) && !isSearchable)
             throw new AccessDeniedException(path.toString());
@@ -341,53 +264,42 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         String name = type == BasicFileAttributeView.class
                 ? "basic"
                 : type == FileOwnerAttributeView.class ? "owner" : type == PosixFileAttributeView.class ? "posix" : "";
-        return name.isEmpty() ? null : type.cast(new AttributeView(name, KelpPath.of(path), options));
+        return name.isEmpty()
+                ? null
+                : type.cast(new AttributeView(name, KelpPath.of(path), KelpPath.followsLinks(options)));
     }
 
     @Override
     public <A extends BasicFileAttributes> A readAttributes(Path path, Class<A> type, LinkOption... options)
             throws IOException {
         if (type == BasicFileAttributes.class || type == PosixFileAttributes.class) {
-            return type.cast(attributes(KelpPath.of(path), options));
+            return type.cast(KelpPath.of(path).attributes(KelpPath.followsLinks(options)));
         }
         throw new UnsupportedByFilersException("only basic and posix attributes are supported, got " + type.getName());
     }
 
     @Override
     public Map<String, Object> readAttributes(Path path, String requested, LinkOption... options) throws IOException {
-        return NamedAttributes.read(attributes(KelpPath.of(path), options), requested);
+        Map<String, Object> values =
+                KelpPath.of(path).attributes(KelpPath.followsLinks(options)).byName(view(requested));
+        List<String> names =
+                List.of(requested.substring(requested.indexOf(':') + 1).split(","));
+        if (names.contains("*")) return values;
+        if (!values.keySet().containsAll(names))
+            throw new IllegalArgumentException("expected some of " + values.keySet() + ", got " + names);
+        values.keySet().retainAll(names);
+        return values;
     }
 
     @Override
     public void setAttribute(Path path, String name, Object value, LinkOption... options) throws IOException {
-        NamedAttributes.set(new AttributeView("posix", KelpPath.of(path), options), name, value);
+        new AttributeView(view(name), KelpPath.of(path), KelpPath.followsLinks(options))
+                .set(name.substring(name.indexOf(':') + 1), value);
     }
 
-    KelpFileAttributes attributes(KelpPath path, LinkOption... options) throws IOException {
-        KelpPath target = target(path, options);
-        return new KelpFileAttributes(target.getFileSystem().files().existing(target.remote()));
-    }
-
-    /** Resolves a path, following symbolic links unless the options forbid it. */
-    KelpPath target(KelpPath path, LinkOption... options) throws IOException {
-        KelpPath at = path;
-        if (Arrays.asList(options).contains(LinkOption.NOFOLLOW_LINKS)) return at;
-        for (int i = 0; i < MAX_LINKS; i++) {
-            String link = at.getFileSystem()
-                    .files()
-                    .find(at.remote())
-                    .map(entry -> entry.getAttributes().getSymlinkTarget())
-                    .orElse("");
-            if (link.isEmpty()) return at;
-            at = KelpPath.of(
-                    at.toAbsolutePath().resolveSibling(at.getFileSystem().getPath(link)));
-        }
-        throw new FileSystemLoopException(path.toString());
-    }
-
-    KelpPath realPath(KelpPath path, LinkOption... options) throws IOException {
-        KelpPath real = target(path, options).toAbsolutePath().normalize();
-        real.getFileSystem().files().existing(real.remote());
-        return real;
+    private static String view(String attribute) {
+        String view = attribute.contains(":") ? attribute.substring(0, attribute.indexOf(':')) : "basic";
+        if (Set.of("basic", "owner", "posix").contains(view)) return view;
+        throw new UnsupportedByFilersException("only the basic, owner and posix views are supported, got " + view);
     }
 }

@@ -1,5 +1,7 @@
 package dev.kelpfs.nio;
 
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -25,7 +27,11 @@ final class KelpPath implements Path {
     /** Path components: an empty list for the root, and a single empty string for the empty path. */
     private final List<String> names;
 
-    private KelpPath(KelpFileSystem fileSystem, boolean isAbsolute, List<String> names) {
+    /** The entry from the listing that returned this path, which saves a lookup. */
+    private final @Nullable Entry listed;
+
+    private KelpPath(KelpFileSystem fileSystem, boolean isAbsolute, List<String> names, @Nullable Entry listed) {
+        this.listed = listed;
         this.fileSystem = fileSystem;
         this.isAbsolute = isAbsolute;
         this.names = !isAbsolute && names.isEmpty() ? List.of("") : List.copyOf(names);
@@ -40,7 +46,7 @@ final class KelpPath implements Path {
         if (text.indexOf('\0') >= 0) throw new InvalidPathException(text, "NUL character not allowed");
         List<String> names =
                 Arrays.stream(text.split("/")).filter(name -> !name.isEmpty()).toList();
-        return new KelpPath(fileSystem, text.startsWith("/"), names);
+        return new KelpPath(fileSystem, text.startsWith("/"), names, null);
     }
 
     /**
@@ -53,13 +59,32 @@ final class KelpPath implements Path {
         throw new ProviderMismatchException(path + " is not a filer path");
     }
 
-    /** Returns the path as sent to the filer: absolute, without {@code .} or {@code ..}. */
-    String remote() {
-        return toAbsolutePath().normalize().toString();
+    /** Returns the path on the filer. */
+    EntryPath entryPath() {
+        return session().at(toAbsolutePath().normalize().toString());
+    }
+
+    FileSession session() {
+        return fileSystem.session();
+    }
+
+    /** Returns the path of an entry in this directory. Only a transfer's path keeps the attributes, as it is short-lived. */
+    KelpPath child(Entry entry) {
+        KelpPath child = resolve(with(false, List.of(entry.getName())));
+        return session().isTransfer() ? new KelpPath(fileSystem, isAbsolute, child.names, entry) : child;
+    }
+
+    KelpFileAttributes attributes(boolean followsLinks) throws IOException {
+        if (listed != null && !(followsLinks && SymbolicLinks.isLink(listed))) return new KelpFileAttributes(listed);
+        return new KelpFileAttributes(session().attributes(entryPath(), followsLinks));
+    }
+
+    static boolean followsLinks(Object[] options) {
+        return !Arrays.asList(options).contains(LinkOption.NOFOLLOW_LINKS);
     }
 
     private KelpPath with(boolean absolute, List<String> others) {
-        return new KelpPath(fileSystem, absolute, others);
+        return new KelpPath(fileSystem, absolute, others, null);
     }
 
     private boolean isEmpty() {
@@ -203,7 +228,7 @@ final class KelpPath implements Path {
 
     @Override
     public KelpPath toRealPath(LinkOption... options) throws IOException {
-        return fileSystem.provider().realPath(this, options);
+        return of(fileSystem, session().realPath(entryPath(), followsLinks(options)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalLookupService;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.security.Principal;
 
 /** A user or group, identified by its numeric id. */
 record Owner(int id) implements GroupPrincipal {
@@ -18,14 +19,15 @@ record Owner(int id) implements GroupPrincipal {
         return getName();
     }
 
-    /**
-     * Returns a principal's numeric id.
-     *
-     * @throws IOException if it is not an {@code Owner}
-     */
-    static int id(UserPrincipal principal) throws IOException {
-        if (principal instanceof Owner own) return own.id;
-        throw new IOException("owner must be a numeric id from this file system's lookup service, got " + principal);
+    /** Returns the id of a number, or of a principal whose name is a number. The filer stores no names. */
+    static int idOf(Object owner) throws UserPrincipalNotFoundException {
+        if (owner instanceof Number number) return number.intValue();
+        String name = owner instanceof Principal principal ? principal.getName() : owner.toString();
+        try {
+            return Integer.parseUnsignedInt(name);
+        } catch (NumberFormatException e) {
+            throw new UserPrincipalNotFoundException(name);
+        }
     }
 
     /** Looks up principals by numeric id. */
@@ -37,11 +39,7 @@ record Owner(int id) implements GroupPrincipal {
 
         @Override
         public GroupPrincipal lookupPrincipalByGroupName(String name) throws IOException {
-            try {
-                return new Owner(Integer.parseUnsignedInt(name));
-            } catch (NumberFormatException e) {
-                throw new UserPrincipalNotFoundException(name);
-            }
+            return new Owner(idOf(name));
         }
     }
 }

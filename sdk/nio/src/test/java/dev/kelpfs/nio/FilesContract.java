@@ -29,6 +29,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
@@ -226,6 +227,25 @@ abstract class FilesContract {
         assertThat(link.toRealPath()).isEqualTo(file.toRealPath());
         Files.delete(link);
         assertThat(Files.exists(file)).isTrue();
+    }
+
+    @Test
+    void followsLinksToDirectoriesAndSharesContentBetweenHardLinks() throws IOException {
+        Path directory = directory();
+        Path real = Files.createDirectory(directory.resolve("real"));
+        Path link = Files.createSymbolicLink(directory.resolve("link"), real.getFileName());
+        Files.writeString(link.resolve("file"), "one");
+        Files.writeString(Files.createLink(directory.resolve("second"), link.resolve("file")), " two", APPEND);
+        assertThat(Files.readString(real.resolve("file"))).isEqualTo("one two");
+    }
+
+    @Test
+    void deletesOnClose() throws IOException {
+        Path file = directory().resolve("scratch");
+        try (FileChannel channel = FileChannel.open(file, CREATE, WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
+            channel.write(ByteBuffer.allocate(3));
+        }
+        assertThat(Files.notExists(file)).isTrue();
     }
 
     @Test

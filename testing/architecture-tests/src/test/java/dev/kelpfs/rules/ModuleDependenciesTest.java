@@ -42,6 +42,7 @@ class ModuleDependenciesTest {
             Map.entry("entry", Set.of("core", "wire")),
             Map.entry("chunks", Set.of("core", "wire", "rpc", "client", "entry")),
             Map.entry("filerclient", Set.of("core", "wire", "rpc", "client", "entry", "chunks")),
+            Map.entry("fs", Set.of("core", "wire", "client", "entry", "chunks", "filerclient")),
             Map.entry("remote", Set.of("core", "wire")),
             // Each database has a subpackage, which lives in a separate module together with its driver.
             Map.entry("filerstore", Set.of("core", "wire")),
@@ -58,6 +59,7 @@ class ModuleDependenciesTest {
                             "client",
                             "volume",
                             "entry",
+                            "fs",
                             "chunks",
                             "filerclient",
                             "remote",
@@ -76,6 +78,7 @@ class ModuleDependenciesTest {
                             "serving",
                             "client",
                             "entry",
+                            "fs",
                             "chunks",
                             "filerclient",
                             "filerstore",
@@ -84,7 +87,7 @@ class ModuleDependenciesTest {
                             "filesystem",
                             "master",
                             "volume")),
-            Map.entry("identity", Set.of("core", "wire", "content", "entry", "filesystem")),
+            Map.entry("identity", Set.of("core", "wire", "content", "entry", "fs", "filesystem")),
             Map.entry(
                     "s3",
                     Set.of(
@@ -98,11 +101,12 @@ class ModuleDependenciesTest {
                             "serving",
                             "client",
                             "entry",
+                            "fs",
                             "chunks",
                             "filerclient",
                             "filesystem",
                             "identity")),
-            Map.entry("mount", Set.of("core", "wire", "disk", "client", "entry", "chunks", "filerclient")),
+            Map.entry("mount", Set.of("core", "wire", "disk", "client", "entry", "fs", "chunks", "filerclient")),
             Map.entry(
                     "webdav",
                     Set.of(
@@ -114,6 +118,7 @@ class ModuleDependenciesTest {
                             "serving",
                             "client",
                             "entry",
+                            "fs",
                             "chunks",
                             "filerclient",
                             "filesystem",
@@ -128,6 +133,8 @@ class ModuleDependenciesTest {
                             "serving",
                             "client",
                             "entry",
+                            "fs",
+                            "nio",
                             "chunks",
                             "filerclient",
                             "filesystem",
@@ -174,6 +181,7 @@ class ModuleDependenciesTest {
                             "rpc",
                             "serving",
                             "entry",
+                            "fs",
                             "chunks",
                             "filerclient",
                             "filesystem",
@@ -183,7 +191,7 @@ class ModuleDependenciesTest {
                             "admin",
                             "repair",
                             "sync")),
-            Map.entry("hadoop", Set.of("core", "wire", "client", "entry", "chunks", "filerclient")),
+            Map.entry("hadoop", Set.of("core", "wire", "client", "entry", "fs", "chunks", "filerclient")),
             Map.entry(
                     "cli",
                     Set.of(
@@ -202,6 +210,7 @@ class ModuleDependenciesTest {
                             "master",
                             "volume",
                             "entry",
+                            "fs",
                             "namespace",
                             "filesystem",
                             "filer",
@@ -234,7 +243,7 @@ class ModuleDependenciesTest {
                             "identity",
                             "s3",
                             "wire")),
-            Map.entry("nio", Set.of("core", "wire", "client", "entry", "chunks", "filerclient")),
+            Map.entry("nio", Set.of("core", "wire", "client", "entry", "fs", "chunks", "filerclient")),
             Map.entry("clients", Set.of("nio", "client", "filerclient")),
             // This is the only Kelp module on an application's class path.
             Map.entry("embedded", Set.of()),

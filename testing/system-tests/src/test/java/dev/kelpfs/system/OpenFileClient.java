@@ -175,12 +175,11 @@ interface OpenFileClient {
 
         @Override
         public Writer open(String name, Mode mode) throws IOException {
-            FSDataOutputStream out =
-                    switch (mode) {
-                        case REPLACE -> files.create(path(name), true);
-                        case APPEND -> files.append(path(name));
-                        case UPDATE -> throw new UnsupportedOperationException();
-                    };
+            FSDataOutputStream out = switch (mode) {
+                case REPLACE -> files.create(path(name), true);
+                case APPEND -> files.append(path(name));
+                case UPDATE -> throw new UnsupportedOperationException();
+            };
             return new Writer() {
                 @Override
                 public void write(long offset, byte[] bytes) throws IOException {

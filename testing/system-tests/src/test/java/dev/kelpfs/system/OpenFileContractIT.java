@@ -80,7 +80,9 @@ class OpenFileContractIT {
     @BeforeAll
     void start() throws Exception {
         TestDirectory directory = owned(TestDirectory.create("open-file-contract"));
-        server = owned(new WeedServer(directory, owned(new HttpFiles()))).withFiler().start();
+        server = owned(new WeedServer(directory, owned(new HttpFiles())))
+                .withFiler()
+                .start();
         ServerAddress direct = ServerAddress.parse(server.filer());
         filer = owned(FilerClient.connect(FilerClientOptions.of(direct)));
         proxy = owned(TcpProxy.start(
@@ -89,7 +91,8 @@ class OpenFileContractIT {
 
         int sftpPort = owned(PortPair.reserve()).http();
         Path users = Files.writeString(
-                directory.resolve("users.json"), "[{\"Username\": \"u\", \"Password\": \"secret\", \"HomeDir\": \"/\"}]");
+                directory.resolve("users.json"),
+                "[{\"Username\": \"u\", \"Password\": \"secret\", \"HomeDir\": \"/\"}]");
         owned(ManagedProcess.start(WeedLauncher.plan(
                 "sftp",
                 directory.path(),
@@ -325,7 +328,10 @@ class OpenFileContractIT {
             proxy.toSender(Flow.DROP);
             try {
                 Thread.ofPlatform().start(sync);
-                Await.until("the append is applied", Await.MAX_TIMEOUT, () -> text(name).equals("0A"));
+                Await.until(
+                        "the append is applied",
+                        Await.MAX_TIMEOUT,
+                        () -> text(name).equals("0A"));
             } finally {
                 proxy.cut();
                 proxy.toSender(Flow.PASS);

@@ -2,15 +2,11 @@ package dev.kelpfs.filer.rpc;
 
 import static dev.kelpfs.filer.rpc.CallCompletion.require;
 
-import dev.kelpfs.chunks.EntryContent;
-import dev.kelpfs.chunks.WriteSpec;
-import dev.kelpfs.chunks.WriteSpec.Place;
-import dev.kelpfs.core.Ttl;
-import dev.kelpfs.entry.ContentAttributes;
-import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.ManifestWriter;
+import dev.kelpfs.filesystem.data.Modifications;
+import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
@@ -31,8 +27,6 @@ import dev.kelpfs.wire.kelp.ChangeId;
 import dev.kelpfs.wire.kelp.ChangeReceipt;
 import dev.kelpfs.wire.kelp.ConditionalCreate;
 import dev.kelpfs.wire.kelp.ConditionalRename;
-import dev.kelpfs.wire.kelp.ContentPiece;
-import dev.kelpfs.wire.kelp.ContentWrite;
 import dev.kelpfs.wire.kelp.DirectoryVersionsRequest;
 import dev.kelpfs.wire.kelp.DirectoryVersionsResponse;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
@@ -48,7 +42,6 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /**
@@ -57,14 +50,9 @@ import java.util.concurrent.Executor;
  * <p>Source: docs/protocol/filer.md, Conditional changes.
  */
 public final class EntriesService extends EntriesGrpc.EntriesImplBase {
-    /** Extended attribute that holds the id of an open file's exclusive writer. */
-    private static final String WRITER_KEY = "Kelp-Writer";
-
-    private static final int MAX_PIECE_BYTES = 256 << 10;
 
     private final Namespace namespace;
     private final ManifestWriter manifestWriter;
-    private final FileWriter files;
     private final EntryCalls entries;
     private final ClusterCalls cluster;
 
@@ -76,7 +64,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
     public EntriesService(FilerService.Parts parts, FileWriter files) {
         this.versions = new DirectoryVersions(parts);
-        this.files = files;
+
         this.entries = new EntryCalls(parts.namespace(), parts.log(), parts.manifestWriter(), parts.clock());
         this.cluster = new ClusterCalls(parts.client(), parts.namespace(), parts.rules(), parts.placement());
         this.threads = parts.threads();
@@ -103,13 +91,8 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     }
 
     @Override
-    public void write(ContentWrite request, StreamObserver<EntryOutcome> out) {
-        CallCompletion.respond(out, () -> write(request));
-    }
-
-    @Override
     public void modify(EntryModification request, StreamObserver<EntryOutcome> out) {
-        CallCompletion.respond(out, () -> modifications.modify(request));
+        CallCompletion.respond(out, () -> modify(request));
     }
 
     @Override
@@ -205,88 +188,19 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         }
     }
 
-    private EntryOutcome write(ContentWrite request) throws StatusException, IOException {
-        require(!request.getWriter().isEmpty(), "writer");
+    private EntryOutcome modify(EntryModification request) throws StatusException, IOException {
         CallDetails.checked(request.getId());
-        EntryPath path = EntryPath.parse(request.getPath());
+        int bytes = request.getPiecesList().stream()
+                .mapToInt(piece -> piece.getContent().size())
+                .sum();
+        require(
+                bytes <= OpenFile.MAX_INLINE_BYTES,
+                "content pieces (at most " + OpenFile.MAX_INLINE_BYTES + " bytes in total)");
         try {
-            if (request.getPiece().getContent().isEmpty())
-                return write(path, request, EntryOutcome.getDefaultInstance());
-            require(
-                    request.getPiece().getContent().size() <= MAX_PIECE_BYTES,
-                    "content piece (at most " + MAX_PIECE_BYTES + " bytes)");
-            // Fail fast before storing any data. The check is repeated when the chunk is added to the entry.
-            Entry file = writable(namespace.find(path), path, request);
-            Ttl ttl = Ttl.covering(Math.max(0, file.getAttributes().getTtlSec()));
-            return files.write(
-                    path,
-                    request.getPiece().getContent(),
-                    writeSpec(request.getPiece(), ttl),
-                    stored -> write(
-                            path,
-                            request.toBuilder().addChunks(stored).build(),
-                            EntryOutcome.newBuilder().setStored(stored).build()));
+            return Modifications.outcome(modifications.modify(EntryPath.parse(request.getPath()), request));
         } catch (NamespaceException e) {
             return rejection(e).build();
         }
-    }
-
-    /**
-     * Returns the {@link WriteSpec} for storing a piece as one chunk. The chunk is not compressed, because a volume
-     * server would have to decompress all of it for every range read.
-     */
-    static WriteSpec writeSpec(ContentPiece piece, Ttl ttl) {
-        return WriteSpec.of(WriteSpec.NOT_COMPRESSED, piece.getContent().size())
-                .at(piece.getOffset())
-                .modified(piece.getModifiedTsNs())
-                .withTtl(ttl)
-                .withSync(piece.getSynced() ? Optional.of(true) : Optional.empty())
-                .placed(new Place("", piece.getReplication(), "", "", "", ""));
-    }
-
-    private EntryOutcome write(EntryPath path, ContentWrite request, EntryOutcome outcome)
-            throws NamespaceException, IOException {
-        WriteOptions defaults =
-                WriteOptions.DEFAULT.withoutParents().from(Origin.LOCAL.withId(request.getId(), _ -> outcome));
-        WriteOptions options = request.getLast() ? defaults.complete() : defaults;
-        Written written = namespace.edit(
-                path,
-                current -> written(writable(current, path, request), request),
-                request.getDurable() ? options.durably() : options);
-        manifestWriter.written(path, written.entry());
-        return outcome;
-    }
-
-    private static Entry writable(Optional<Entry> current, EntryPath path, ContentWrite request)
-            throws NamespaceException {
-        Entry file = current.orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
-        if (EntryMode.isDirectory(file)) throw new NamespaceException(Reason.IS_DIRECTORY, path);
-        if (!request.getWriter().equals(file.getExtendedMap().get(WRITER_KEY))) {
-            throw new NamespaceException(
-                    Reason.PRECONDITION_FAILED, path + " was taken over by another writer or closed by another client");
-        }
-        if (!file.getContent().isEmpty()) {
-            throw new NamespaceException(Reason.INVALID, path + " has inline content; rewrite the whole file");
-        }
-        if (EntryContent.isRemoteOnly(file)) {
-            throw new NamespaceException(
-                    Reason.INVALID, "content of " + path + " is in remote storage; fetch it first (remote.cache)");
-        }
-        return file;
-    }
-
-    private Entry written(Entry file, ContentWrite request) {
-        Instant now = clock.instant();
-        Entry.Builder extended = ContentAttributes.remove(file.toBuilder())
-                .addAllChunks(request.getChunksList())
-                .setAttributes(file.getAttributes().toBuilder()
-                        .clearMd5()
-                        .setMtime(now.getEpochSecond())
-                        .setMtimeNs(now.getNano())
-                        .setCtime(now.getEpochSecond())
-                        .setCtimeNs(now.getNano()));
-        if (request.getLast()) extended.removeExtended(WRITER_KEY);
-        return extended.build();
     }
 
     private static EntryOutcome.Builder rejection(NamespaceException rejected) {

@@ -1,6 +1,5 @@
 package dev.kelpfs.filesystem.data;
 
-import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ChunkWriter;
 import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.WritePlan;
@@ -83,24 +82,14 @@ public final class FileWriter {
         return chunks.write(in, plan(path, spec));
     }
 
-    /** Stores a small in-memory part of a file as a single chunk, on the calling thread. */
-    public FileChunk store(EntryPath path, ByteString piece, WriteSpec spec) throws IOException {
-        return chunks.write(piece.toByteArray(), plan(path, spec));
+    /** Stores an in-memory part of a file as a single chunk, on the calling thread. */
+    public FileChunk store(EntryPath path, byte[] piece, WriteSpec spec) throws IOException {
+        return chunks.write(piece, plan(path, spec));
     }
 
-    /**
-     * Stores a small part of a file as one chunk, then writes the entry. If the entry is rejected, the chunk is
-     * deleted.
-     */
-    public <T, X extends Exception> T write(
-            EntryPath path, ByteString piece, WriteSpec spec, ContentCommit.Step<FileChunk, T, X> step)
-            throws X, IOException {
-        FileChunk stored = store(path, piece, spec);
-        return ContentCommit.run(
-                new WrittenContent(List.of(stored), piece.size(), ByteString.EMPTY),
-                unused -> discard(unused.chunks()),
-                written -> stored,
-                step);
+    /** Returns the data chunks that a manifest lists, at any depth. */
+    List<FileChunk> listedIn(FileChunk manifest) throws IOException {
+        return chunks.manifests().resolve(List.of(manifest), 0, Long.MAX_VALUE);
     }
 
     /** Deletes data that no entry references. */

@@ -7,6 +7,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.StoredContent;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.IamException;
@@ -163,9 +164,9 @@ public final class IamFiles {
 
     /** A transaction. Confined to the thread that runs the {@link Step}. */
     public final class Transaction {
-        private final FileTree.Changes changes;
+        private final Changes changes;
 
-        private Transaction(FileTree.Changes changes) {
+        private Transaction(Changes changes) {
             this.changes = changes;
         }
 

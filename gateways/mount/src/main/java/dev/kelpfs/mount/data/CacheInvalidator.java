@@ -1,6 +1,7 @@
 package dev.kelpfs.mount.data;
 
 import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.mount.kernel.FileAttributes;
@@ -57,12 +58,11 @@ public final class CacheInvalidator implements AutoCloseable {
         boolean isFirst = true;
         while (!isClosed) {
             try {
-                if (position == 0) position = mount.remote().latestChange();
+                if (position == 0) position = mount.remote().client().latestChangeNanos();
                 // Rewind a few seconds on reconnect, because a different filer may have received the events slightly
                 // later.
                 long from = isFirst ? position : position - OVERLAP_NANOS;
-                ChangeStream changes = mount.remote()
-                        .follow(mount.nodes().path(mount.nodes().root()).orElseThrow(), from);
+                ChangeStream changes = mount.remote().follow("mount", mount.root(), from);
                 isFirst = false;
                 stream = changes;
                 mount.freshness().setSubscribed(true);
@@ -120,7 +120,12 @@ public final class CacheInvalidator implements AutoCloseable {
                                     || files.find(node).isPresent())
                             .isPresent();
             if (change.hasNewEntry() && newDirectory.isEmpty() && isUsed) {
-                moveTo(to, directory.get(), name, change.getNewEntry().getName(), inode);
+                moveTo(
+                        EntryPath.parseStored(to),
+                        directory.get(),
+                        name,
+                        change.getNewEntry().getName(),
+                        inode);
                 invalidate(directory.get(), name);
                 return;
             }
@@ -142,28 +147,22 @@ public final class CacheInvalidator implements AutoCloseable {
     }
 
     /** Moves an open file or a directory into a directory that the kernel has not looked up. */
-    private void moveTo(String path, Inode from, String name, String newName, long inode) throws IOException {
+    private void moveTo(EntryPath path, Inode from, String name, String newName, long inode) throws IOException {
+        if (!path.isBelow(mount.root())) {
+            mount.nodes().removeFile(from, name, inode);
+            return;
+        }
         List<Inode> lookedUp = new ArrayList<>();
         try {
             Inode directory = mount.nodes().root();
-            String rootPath = mount.nodes().path(directory).orElse("/");
-            boolean isInside = rootPath.equals("/") || path.startsWith(rootPath + "/");
-            String[] names = isInside
-                    ? path.substring(rootPath.equals("/") ? 0 : rootPath.length())
-                            .split("/")
-                    : new String[0];
-            StringBuilder currentPath = new StringBuilder(rootPath.equals("/") ? "" : rootPath);
-            for (String component : names) {
-                if (component.isEmpty()) continue;
-                Optional<Entry> entry = mount.remote()
-                        .find(currentPath.append('/').append(component).toString());
+            for (EntryPath step : path.stepsFrom(mount.root())) {
+                Optional<Entry> entry = mount.remote().find(step);
                 if (entry.isEmpty()) return;
                 directory = mount.nodes()
-                        .lookup(directory, component, mount.attributes().of(entry.get()));
+                        .lookup(directory, step.name(), mount.attributes().of(entry.get()));
                 lookedUp.add(directory);
             }
-            if (isInside) move(from, name, directory, newName, inode);
-            else mount.nodes().removeFile(from, name, inode);
+            move(from, name, directory, newName, inode);
         } finally {
             // Release the temporary lookups. Nodes that still have children stay in the table.
             for (Inode node : lookedUp.reversed()) mount.nodes().forget(node.id(), 1);
@@ -198,9 +197,9 @@ public final class CacheInvalidator implements AutoCloseable {
     }
 
     private boolean isAt(Inode directory, String name, long inode) throws IOException {
-        Optional<String> path = mount.nodes().path(directory);
+        Optional<EntryPath> path = mount.nodes().path(directory);
         if (path.isEmpty()) return false;
-        Optional<Entry> found = mount.remote().find(path.get().equals("/") ? "/" + name : path.get() + "/" + name);
+        Optional<Entry> found = mount.remote().find(path.get().child(name));
         return found.filter(entry -> mount.attributes().of(entry).inode() == inode)
                 .isPresent();
     }
@@ -256,10 +255,8 @@ public final class CacheInvalidator implements AutoCloseable {
         }
         for (int i = 0; i < MAX_REFRESH_ATTEMPTS && !file.hasChanges(); i++) {
             mark = mount.freshness().mark();
-            Optional<String> path = mount.nodes().path(node);
-            Optional<Entry> current =
-                    path.isEmpty() ? Optional.empty() : mount.remote().find(path.get());
-            if (current.isEmpty() || mount.attributes().of(current.get()).inode() != seen.inode()) return;
+            Optional<Entry> current = mount.find(node);
+            if (current.isEmpty()) return;
             file.refresh(current.get(), mount.attributes().of(current.get()), mark);
             if (!mount.freshness().isChangedSince(node, mark)) return;
         }

@@ -3,12 +3,14 @@ package dev.kelpfs.mount.data;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.fs.BlockPool;
 import dev.kelpfs.mount.filer.Failures;
-import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.MustWaitException;
 import dev.kelpfs.mount.tree.Inode;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -24,10 +26,16 @@ public final class OpenInodes {
     /** Number of read-ahead blocks shared by all files. */
     private static final int READ_BLOCKS = 32;
 
+    /** Matches the chunk size that mounts write, so a block can be fetched with a single request. */
+    private static final int BLOCK_BYTES = 2 << 20;
+
+    /** Maximum number of idle blocks to pool; the excess is returned to the OS. */
+    private static final int MAX_FREE_BLOCKS = 8;
+
     private final MountContext mount;
     private final WriteSpool spool;
     private final ReentrantLock spillLock = new ReentrantLock();
-    private final BlockPool readMemory = new BlockPool(READ_BLOCKS);
+    private final BlockPool readMemory = new BlockPool(BLOCK_BYTES, READ_BLOCKS, MAX_FREE_BLOCKS, _ -> allocateBlock());
     private final WriteMemory writeMemory;
     /** Open files by node ID. */
     @GuardedBy("itself")
@@ -184,8 +192,9 @@ public final class OpenInodes {
         synchronized (files) {
             for (Opened opened : files.values()) {
                 if (!opened.hasFailedCommit) continue;
-                throw new IOException(mount.nodes().path(opened.node).orElse("a file")
-                        + " has not been committed to the cluster yet; rejecting new writes until it is");
+                throw new IOException(
+                        mount.nodes().path(opened.node).map(EntryPath::toString).orElse("a file")
+                                + " has not been committed to the cluster yet; rejecting new writes until it is");
             }
         }
     }
@@ -287,10 +296,8 @@ public final class OpenInodes {
     }
 
     private void dropData(Inode node, OpenInode file) throws IOException {
-        String root = mount.nodes().path(mount.nodes().root()).orElse("/");
-        String unused =
-                (root.equals("/") ? "" : root) + "/.closed-" + Long.toUnsignedString(node.id()) + "-" + mount.now();
-        mount.remote().dropData(unused, file.close());
+        String unused = ".closed-" + Long.toUnsignedString(node.id()) + "-" + mount.now();
+        mount.remote().dropData(mount.root().child(unused), file.close());
     }
 
     /**
@@ -303,9 +310,9 @@ public final class OpenInodes {
         try {
             opened.file.commit(false);
         } catch (IOException e) {
-            Optional<String> path = mount.nodes().path(opened.node);
-            if (Failures.errno(e) == Errno.EIO && path.isPresent()) {
-                spool.save(opened.file.storedStamp(), opened.file.uncommittedChanges(path.get()));
+            Optional<EntryPath> path = mount.nodes().path(opened.node);
+            if (Failures.isTransient(e) && path.isPresent()) {
+                opened.file.saveTo(spool, path.get());
                 LOG.error(
                         "failed to commit {}; the writes are saved in {} and will be retried continuously, even"
                                 + " after a restart",
@@ -333,7 +340,7 @@ public final class OpenInodes {
                 spool.remove(opened.node.attributes().inode());
                 LOG.info(
                         "committed {} after retrying",
-                        mount.nodes().path(opened.node).orElse("a deleted file"));
+                        mount.nodes().path(opened.node).map(EntryPath::toString).orElse("a deleted file"));
                 synchronized (files) {
                     opened.hasFailedCommit = false;
                 }
@@ -357,5 +364,15 @@ public final class OpenInodes {
                 LOG.error("failed to commit a file's buffered writes", e);
             }
         }
+    }
+
+    /**
+     * Allocates off-heap, so that the kernel can copy from the block directly. Garbage collection would otherwise account
+     * for a quarter of the read time.
+     */
+    @SuppressWarnings("MustBeClosedChecker") // The arena outlives this call and is owned by the Allocation.
+    private static BlockPool.Allocation allocateBlock() {
+        Arena arena = Arena.ofShared();
+        return new BlockPool.Allocation(arena.allocate(BLOCK_BYTES, Long.BYTES).asByteBuffer(), arena::close);
     }
 }

@@ -1,12 +1,12 @@
 package dev.kelpfs.mount.data;
 
-import com.google.protobuf.ByteString;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.EntryPathException;
+import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.mount.filer.Failures;
-import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.ContentPiece;
 import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.EOFException;
@@ -33,7 +33,6 @@ public final class WriteSpool {
     private static final Logger LOG = LoggerFactory.getLogger(WriteSpool.class);
     private static final String TEMP_SUFFIX = ".new";
     private static final String REJECTED_SUFFIX = ".refused";
-    private static final int MAX_INLINE_BYTES = 256 << 10;
 
     private final Disk disk;
     private final Path directory;
@@ -127,18 +126,19 @@ public final class WriteSpool {
         content.flip();
         long stamp = content.getLong();
         EntryModification change = EntryModification.parseFrom(content);
+        EntryPath path = EntryPath.parseStored(change.getPath());
         try {
-            Optional<Entry> now = mount.remote().find(change.getPath());
+            Optional<Entry> now = mount.remote().find(path);
             boolean isUnchanged = now.isPresent()
                     && now.get().getAttributes().getInode() == change.getInode()
                     && (change.hasAppendedAt() || ContentStamp.of(now.get()) == stamp);
-            if (isUnchanged) mount.remote().modify(withChunks(change, change.getPath(), mount));
+            if (isUnchanged) mount.remote().modify(path, withChunks(change, path, mount));
             else storeConflictCopy(change, mount);
             disk.delete(file);
             LOG.info("committed the spooled writes to {}", change.getPath());
             return true;
-        } catch (IOException e) {
-            if (Failures.errno(e) == Errno.EIO) return false;
+        } catch (IOException | EntryPathException e) {
+            if (e instanceof IOException failure && Failures.isTransient(failure)) return false;
             Path rejected = file.resolveSibling(file.getFileName() + REJECTED_SUFFIX);
             disk.rename(file, rejected);
             LOG.error("the filer rejected the new content of {}; it is kept in {}", change.getPath(), rejected, e);
@@ -147,15 +147,18 @@ public final class WriteSpool {
     }
 
     private static void storeConflictCopy(EntryModification change, MountContext mount) throws IOException {
-        String path = change.getPath() + ".unstored-" + Long.toUnsignedString(change.getInode(), 36);
+        EntryPath path =
+                EntryPath.parseStored(change.getPath() + ".unstored-" + Long.toUnsignedString(change.getInode(), 36));
         Entry.Builder created = Entry.newBuilder();
         created.getAttributesBuilder().setFileMode(0600).setInode(change.getInode() ^ 1);
         mount.remote().create(path, created.build());
         mount.remote()
-                .modify(withChunks(change, path, mount)
-                        .clearInode()
-                        .clearCutTo()
-                        .clearAppendedAt());
+                .modify(
+                        path,
+                        withChunks(change, path, mount)
+                                .clearInode()
+                                .clearCutTo()
+                                .clearAppendedAt());
         LOG.warn(
                 "{} was changed by another client while local writes were pending; saved them as {}",
                 change.getPath(),
@@ -163,18 +166,20 @@ public final class WriteSpool {
     }
 
     /** Uploads a change's inline data as chunks if it exceeds the inline size limit. */
-    private static EntryModification.Builder withChunks(EntryModification change, String path, MountContext mount)
+    private static EntryModification.Builder withChunks(EntryModification change, EntryPath path, MountContext mount)
             throws IOException {
-        EntryModification.Builder stored = change.toBuilder().setPath(path);
+        EntryModification.Builder stored = change.toBuilder();
         int bytes = change.getPiecesList().stream()
                 .mapToInt(piece -> piece.getContent().size())
                 .sum();
-        if (bytes <= MAX_INLINE_BYTES) return stored;
+        if (bytes <= OpenFile.MAX_INLINE_BYTES) return stored;
         stored.clearPieces();
         for (ContentPiece piece : change.getPiecesList()) {
-            ByteString content = piece.getContent();
-            FileChunk chunk = mount.remote().store(path, content.toByteArray(), piece.getOffset(), false);
-            stored.addChunks(chunk);
+            stored.addChunks(mount.remote()
+                    .storeChunk(
+                            path,
+                            piece.getContent().toByteArray(),
+                            mount.writes().data().at(piece.getOffset())));
         }
         return stored;
     }

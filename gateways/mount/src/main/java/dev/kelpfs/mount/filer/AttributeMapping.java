@@ -25,7 +25,7 @@ public record AttributeMapping(IdMap users, IdMap groups) {
         boolean isDirectory = (mode & FileModes.TYPE) == FileModes.DIRECTORY;
         boolean isSymlink = (mode & FileModes.TYPE) == FileModes.SYMLINK;
         long size = isDirectory ? 0 : isSymlink ? from.getSymlinkTargetBytes().size() : EntryContent.size(entry);
-        long modified = nanos(from.getMtime(), from.getMtimeNs());
+        long modified = EpochNanos.of(from.getMtime(), from.getMtimeNs());
         return new FileAttributes(
                 inode(entry),
                 mode,
@@ -35,9 +35,9 @@ public record AttributeMapping(IdMap users, IdMap groups) {
                 size,
                 isSymlink ? 0 : blocks(entry, size),
                 from.getRdev(),
-                from.getAtime() == 0 ? modified : nanos(from.getAtime(), from.getAtimeNs()),
+                from.getAtime() == 0 ? modified : EpochNanos.of(from.getAtime(), from.getAtimeNs()),
                 modified,
-                from.getCtime() == 0 ? modified : nanos(from.getCtime(), from.getCtimeNs()),
+                from.getCtime() == 0 ? modified : EpochNanos.of(from.getCtime(), from.getCtimeNs()),
                 entry.getExtendedMap().keySet().stream().noneMatch(key -> key.startsWith(EXTENDED)));
     }
 
@@ -63,7 +63,7 @@ public record AttributeMapping(IdMap users, IdMap groups) {
     }
 
     /** Returns the inode number. Entries written by old filers have none, so one is derived from the name. */
-    private static long inode(Entry entry) {
+    public static long inode(Entry entry) {
         long inode = entry.getAttributes().getInode();
         if (inode != 0) return inode;
         long hash = 1;
@@ -81,9 +81,5 @@ public record AttributeMapping(IdMap users, IdMap groups) {
             for (VisibleChunks.Extent extent : VisibleChunks.of(chunks)) bytes += extent.length();
         }
         return (Math.min(size, bytes) + BLOCK_BYTES - 1) / BLOCK_BYTES;
-    }
-
-    private static long nanos(long seconds, int nanos) {
-        return seconds * EpochNanos.PER_SECOND + nanos;
     }
 }

@@ -1,10 +1,13 @@
 package dev.kelpfs.mount.filer;
 
+import dev.kelpfs.core.Rejection;
+import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.ErrnoException;
 import dev.kelpfs.mount.kernel.StaleNodeException;
-import dev.kelpfs.wire.kelp.EntryOutcome;
+import java.io.IOException;
 
 /** Maps filer errors to errno values. Stateless. */
 public final class Failures {
@@ -15,6 +18,8 @@ public final class Failures {
         return switch (failure) {
             case ErrnoException known -> known.errno();
             case StaleNodeException stale -> Errno.ESTALE;
+            case EncryptedContentException encrypted -> Errno.EACCES;
+            case EntryPathException invalid -> invalid.isTooLong() ? Errno.ENAMETOOLONG : Errno.EINVAL;
             case FilerException rejected ->
                 switch (rejected.reason()) {
                     case NOT_FOUND -> Errno.ENOENT;
@@ -33,26 +38,11 @@ public final class Failures {
         };
     }
 
-    /**
-     * Returns the outcome if the change was accepted.
-     *
-     * @throws ErrnoException if the filer rejected the change
-     */
-    static EntryOutcome requireAccepted(EntryOutcome outcome) throws ErrnoException {
-        int errno = switch (outcome.getRefusal()) {
-            case ENTRY_ACCEPTED -> 0;
-            case ENTRY_NOT_FOUND -> Errno.ENOENT;
-            case ENTRY_EXISTS -> Errno.EEXIST;
-            case ENTRY_IS_FILE -> Errno.ENOTDIR;
-            case ENTRY_IS_DIRECTORY -> Errno.EISDIR;
-            case ENTRY_NOT_EMPTY -> Errno.ENOTEMPTY;
-            case ENTRY_NAME_TOO_LONG -> Errno.ENAMETOOLONG;
-            case ENTRY_READ_ONLY -> Errno.EROFS;
-            case ENTRY_WRITE_ONCE -> Errno.EPERM;
-            case ENTRY_BUSY -> Errno.EBUSY;
-            case ENTRY_HAS_OTHER_WRITER, ENTRY_REFUSED, UNRECOGNIZED -> Errno.EIO;
-        };
-        if (errno != 0) throw new ErrnoException(errno, outcome.getReason());
-        return outcome;
+    /** Returns whether a change that failed may succeed later, or may already have taken effect. */
+    public static boolean isTransient(IOException failure) {
+        int errno = errno(failure);
+        return errno == Errno.EIO
+                || errno == Errno.ENOSPC
+                || (failure instanceof Rejection rejection && !rejection.changedNothing());
     }
 }

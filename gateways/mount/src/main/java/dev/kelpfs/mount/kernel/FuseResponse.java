@@ -1,6 +1,7 @@
 package dev.kelpfs.mount.kernel;
 
 import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.fs.ReadSink;
 import dev.kelpfs.mount.kernel.ResponseBuffers.Buffer;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>See {@code struct fuse_out_header} and the {@code _out} structures.
  */
-public final class FuseResponse implements ReadResponse {
+public final class FuseResponse implements ReadSink {
     public static final int HEADER_BYTES = 16;
     private static final int ENTRY_BYTES = 128;
     private static final int NAME_BYTES = 24;
@@ -100,7 +101,11 @@ public final class FuseResponse implements ReadResponse {
     }
 
     @Override
-    public void putInPlace(MemorySegment bytes, Runnable release) {
+    public void putInPlace(ByteBuffer bytes, Runnable release) {
+        putInPlace(MemorySegment.ofBuffer(bytes), release);
+    }
+
+    private void putInPlace(MemorySegment bytes, Runnable release) {
         if (parts.isEmpty()) parts = new ArrayList<>(ResponseBuffers.MAX_PARTS);
         if (parts.size() == ResponseBuffers.MAX_PARTS) {
             release.run();

@@ -3,6 +3,7 @@ package dev.kelpfs.mount.tree;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.mount.kernel.FileAttributes;
 import dev.kelpfs.mount.kernel.StaleNodeException;
 import java.util.ArrayList;
@@ -271,7 +272,7 @@ public final class InodeTable {
     }
 
     /** Returns the absolute filer path, or empty if the file is unlinked. */
-    public synchronized Optional<String> path(Inode node) {
+    public synchronized Optional<EntryPath> path(Inode node) {
         Link link = node;
         if (link.parent == null && node != root) {
             List<Link.Extra> others = extraLinks.get(node);
@@ -284,7 +285,7 @@ public final class InodeTable {
             path.insert(0, each.name()).insert(0, '/');
         }
         path.insert(0, root.name());
-        return Optional.of(path.isEmpty() ? "/" : path.toString());
+        return Optional.of(path.isEmpty() ? EntryPath.ROOT : EntryPath.parseStored(path.toString()));
     }
 
     /** Pins a node, even if the kernel forgets it, until a matching call to {@link #forget}. */

@@ -120,7 +120,7 @@ class CodecTest {
         ByteBuffer message = ByteBuffer.allocate(24);
         int[] released = {0};
         FuseResponse response = new FuseResponse(message, new ResponseBuffers(1 << 20));
-        response.putInPlace(MemorySegment.ofArray(new byte[100]), () -> released[0]++);
+        response.putInPlace(ByteBuffer.allocate(100), () -> released[0]++);
         response.reserve(8).putLong(5);
         assertThat(response.complete(7, 0)).isEqualTo(16);
         assertThat(hex(message, 0, 16)).isEqualTo("7c000000" + "00000000" + "0700000000000000");

@@ -2,6 +2,7 @@ package dev.kelpfs.mount.tree;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.mount.kernel.FileAttributes;
 import org.junit.jupiter.api.Test;
 
@@ -24,9 +25,9 @@ class InodeTableTest {
         Inode one = lookup(nodes.root(), "one", 2, DIRECTORY);
         Inode two = lookup(nodes.root(), "two", 3, DIRECTORY);
         Inode file = lookup(one, "file", 4, FILE);
-        assertThat(nodes.path(file)).hasValue("/top/one/file");
+        assertThat(nodes.path(file)).hasValue(EntryPath.parse("/top/one/file"));
         nodes.move(nodes.root(), "one", two, "moved");
-        assertThat(nodes.path(file)).hasValue("/top/two/moved/file");
+        assertThat(nodes.path(file)).hasValue(EntryPath.parse("/top/two/moved/file"));
         assertThat(nodes.find("/top/two/moved/file")).hasValue(file);
         assertThat(nodes.find("/top/one")).isEmpty();
         assertThat(nodes.find("/topmost")).isEmpty();
@@ -41,7 +42,7 @@ class InodeTableTest {
         Inode second = nodes.lookup(nodes.root(), "second", attributes(5, FILE, 2));
         assertThat(second).isSameAs(first);
         nodes.remove(nodes.root(), "first");
-        assertThat(nodes.path(first)).hasValue("/top/second");
+        assertThat(nodes.path(first)).hasValue(EntryPath.parse("/top/second"));
         nodes.remove(nodes.root(), "second");
         assertThat(nodes.path(first)).isEmpty();
     }
@@ -52,7 +53,7 @@ class InodeTableTest {
         Inode replacing = lookup(nodes.root(), "name", 7, FILE);
         assertThat(replacing).isNotSameAs(old);
         assertThat(nodes.path(old)).isEmpty();
-        assertThat(nodes.path(replacing)).hasValue("/top/name");
+        assertThat(nodes.path(replacing)).hasValue(EntryPath.parse("/top/name"));
     }
 
     @Test
@@ -64,7 +65,7 @@ class InodeTableTest {
         nodes.forget(directory.id(), 1);
         assertThat(nodes.path(last))
                 .as("a directory is retained while it has known children")
-                .hasValue("/top/directory/file4999");
+                .hasValue(EntryPath.parse("/top/directory/file4999"));
         for (int i = 0; i < 5000; i++) {
             Inode file = nodes.find(directory, "file" + i).orElseThrow();
             nodes.forget(file.id(), file == last ? 2 : 1);
@@ -78,14 +79,14 @@ class InodeTableTest {
         Inode open = lookup(nodes.root(), "a", 1, FILE);
         Inode found = lookup(nodes.root(), "b", 1, FILE);
         nodes.moveFile(nodes.root(), "a", nodes.root(), "b", 1);
-        assertThat(nodes.path(open)).contains("/top/b");
-        assertThat(nodes.path(found)).contains("/top/b");
+        assertThat(nodes.path(open)).contains(EntryPath.parse("/top/b"));
+        assertThat(nodes.path(found)).contains(EntryPath.parse("/top/b"));
         assertThat(nodes.find(nodes.root(), "b")).contains(open);
 
         Inode newer = lookup(nodes.root(), "b", 2, FILE);
         assertThat(nodes.path(open)).as("its name now refers to another file").isEmpty();
         nodes.moveFile(nodes.root(), "b", nodes.root(), "c", 1);
-        assertThat(nodes.path(open)).contains("/top/c");
+        assertThat(nodes.path(open)).contains(EntryPath.parse("/top/c"));
         assertThat(nodes.find(nodes.root(), "b"))
                 .as("a late event does not take the name from the newer file")
                 .contains(newer);

@@ -1,6 +1,6 @@
 package dev.kelpfs.s3.lifecycle;
 
-import dev.kelpfs.filesystem.FileTree.Changes;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.s3.listing.BucketWalk;
 import dev.kelpfs.s3.lock.ObjectLock;
 import dev.kelpfs.s3.object.ObjectAttributes;

@@ -8,6 +8,8 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForwardingFileTree;
+import dev.kelpfs.fs.Changes;
+import dev.kelpfs.fs.Changes.Step;
 import dev.kelpfs.s3.version.Versioning;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.FileTree.Changes;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;

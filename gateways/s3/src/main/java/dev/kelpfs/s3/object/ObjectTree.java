@@ -7,6 +7,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.EntryLookup;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.http.HttpDates;
 import dev.kelpfs.s3.lock.DefaultRetention;
 import dev.kelpfs.s3.protocol.ObjectAddress;
@@ -120,7 +121,7 @@ public final class ObjectTree {
      * Like {@link #find(ObjectAddress)}, but reads within a transaction, which keeps the object locked. Must be called
      * before the transaction makes any changes.
      */
-    public Optional<StoredObject> find(FileTree.Changes changes, ObjectAddress address) throws IOException {
+    public Optional<StoredObject> find(Changes changes, ObjectAddress address) throws IOException {
         return find(EntryLookup.in(changes, files), address, "").filter(object -> !object.isDeleteMarker());
     }
 
@@ -128,8 +129,7 @@ public final class ObjectTree {
      * Like {@link #find(ObjectAddress, String)}, but reads within a transaction. Must be called before the transaction
      * makes any changes.
      */
-    public Optional<StoredObject> find(FileTree.Changes changes, ObjectAddress address, String version)
-            throws IOException {
+    public Optional<StoredObject> find(Changes changes, ObjectAddress address, String version) throws IOException {
         return find(EntryLookup.in(changes, files), address, version);
     }
 
@@ -264,7 +264,7 @@ public final class ObjectTree {
      * @param changes a transaction that locks the object's path, so that the bucket cannot change
      * @return the object as stored
      */
-    public StoredObject put(FileTree.Changes changes, ObjectAddress address, Entry object) throws IOException {
+    public StoredObject put(Changes changes, ObjectAddress address, Entry object) throws IOException {
         KeyLocation location = location(address);
         Entry settings = requireBucket(address.bucket());
         Instant created = Instant.ofEpochSecond(
@@ -307,8 +307,7 @@ public final class ObjectTree {
      * @param owner the account that will own the marker
      * @return the marker, or empty if the bucket is unversioned
      */
-    public Optional<StoredObject> delete(FileTree.Changes changes, ObjectAddress address, String owner)
-            throws IOException {
+    public Optional<StoredObject> delete(Changes changes, ObjectAddress address, String owner) throws IOException {
         KeyLocation location = location(address);
         Versioning versioning = Versioning.of(requireBucket(address.bucket()));
         if (versioning == Versioning.OFF) {
@@ -327,7 +326,7 @@ public final class ObjectTree {
     }
 
     /** Changes a version's storage class without moving its data. */
-    public void putStorageClass(FileTree.Changes changes, String bucket, StoredObject version, String storageClass)
+    public void putStorageClass(Changes changes, String bucket, StoredObject version, String storageClass)
             throws IOException {
         Entry changed = version.entry().toBuilder()
                 .putExtended(ObjectAttributes.STORAGE_CLASS, ObjectAttributes.bytes(storageClass))
@@ -338,13 +337,13 @@ public final class ObjectTree {
     }
 
     /** Returns whether a delete marker is its object's only version. */
-    public boolean isOnlyVersion(FileTree.Changes changes, String bucket, StoredObject marker) throws IOException {
+    public boolean isOnlyVersion(Changes changes, String bucket, StoredObject marker) throws IOException {
         return ObjectVersions.isOnlyVersion(
                 EntryLookup.in(changes, files), location(new ObjectAddress(bucket, marker.key())), marker);
     }
 
     /** Permanently deletes one version. The caller must have checked Object Lock. */
-    public void deleteVersion(FileTree.Changes changes, String bucket, StoredObject version) throws IOException {
+    public void deleteVersion(Changes changes, String bucket, StoredObject version) throws IOException {
         KeyLocation location = location(new ObjectAddress(bucket, version.key()));
         if (location.canHaveVersions()) versions.remove(changes, location, version);
         else PlainObjects.delete(changes, location);

@@ -8,7 +8,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.EntryLookup;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.FileTree.Changes;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.s3.version.VersionFolder;
 import dev.kelpfs.s3.version.VersionId;
 import dev.kelpfs.wire.filer.Entry;

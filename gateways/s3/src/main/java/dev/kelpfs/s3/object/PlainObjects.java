@@ -2,7 +2,7 @@ package dev.kelpfs.s3.object;
 
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.filesystem.EntryLookup;
-import dev.kelpfs.filesystem.FileTree.Changes;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;

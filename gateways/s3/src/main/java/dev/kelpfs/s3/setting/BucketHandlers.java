@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.ActionKind;
 import dev.kelpfs.identity.Identities;
@@ -168,7 +168,7 @@ public final class BucketHandlers {
     }
 
     /** Returns whether a bucket contains objects. Incomplete uploads and empty directories do not count. */
-    private boolean containsObjects(FileTree.Changes changes, EntryPath directory) throws IOException {
+    private boolean containsObjects(Changes changes, EntryPath directory) throws IOException {
         if (changes.isEmpty(directory)) return false;
         List<Entry> folders = new ArrayList<>();
         boolean[] found = {false};

@@ -1,6 +1,7 @@
 package dev.kelpfs.sftp.user;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.nio.FilePermissions;
 import java.util.Optional;
 import java.util.function.Supplier;
 

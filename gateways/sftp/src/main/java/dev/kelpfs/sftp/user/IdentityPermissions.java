@@ -3,6 +3,7 @@ package dev.kelpfs.sftp.user;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.SecretDirectories;
 import dev.kelpfs.identity.FileAccess;
+import dev.kelpfs.nio.FilePermissions;
 
 /** The permissions of an S3 gateway identity. Immutable. */
 record IdentityPermissions(FileAccess access, FileAccess.Caller caller) implements FilePermissions {

@@ -2,6 +2,7 @@ package dev.kelpfs.sftp.user;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.SecretDirectories;
+import dev.kelpfs.nio.FilePermissions;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;

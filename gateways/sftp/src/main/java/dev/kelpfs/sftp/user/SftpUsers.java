@@ -8,6 +8,7 @@ import dev.kelpfs.identity.FileAccess.Caller;
 import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.stored.StoredIdentities;
+import dev.kelpfs.nio.FileUser;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -78,13 +79,13 @@ public final class SftpUsers {
      *
      * @param address the client's address, for policy conditions
      */
-    public Optional<SftpUser> byPassword(String name, String password, String address) {
+    public Optional<FileUser> byPassword(String name, String password, String address) {
         Optional<UsersFile.Account> account = file.find(name);
         if (account.isPresent())
             return account.filter(found -> isPassword(found.password(), password))
                     .map(this::user);
         if (byAccessKey(name, password).isEmpty()) return Optional.empty();
-        return Optional.of(new SftpUser(
+        return Optional.of(new FileUser(
                 name,
                 EntryPath.ROOT,
                 0,
@@ -103,9 +104,9 @@ public final class SftpUsers {
                 .map(KeyHolder::identity);
     }
 
-    private SftpUser user(UsersFile.Account account) {
-        SftpUser user = account.user();
-        return new SftpUser(
+    private FileUser user(UsersFile.Account account) {
+        FileUser user = account.user();
+        return new FileUser(
                 user.name(),
                 user.home(),
                 user.uid(),
@@ -134,7 +135,7 @@ public final class SftpUsers {
      *
      * @param key the client's public key; the SSH library has already verified possession of the private key
      */
-    public Optional<SftpUser> byKey(String name, PublicKey key) {
+    public Optional<FileUser> byKey(String name, PublicKey key) {
         return file.find(name)
                 .filter(account -> account.keys().stream().anyMatch(line -> isKey(name, line, key)))
                 .map(this::user);
@@ -152,7 +153,7 @@ public final class SftpUsers {
     }
 
     /** Returns the user for a verified certificate. */
-    public Optional<SftpUser> byCertificate(String name) {
+    public Optional<FileUser> byCertificate(String name) {
         return file.find(name).map(this::user);
     }
 }

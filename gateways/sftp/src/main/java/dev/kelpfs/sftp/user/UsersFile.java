@@ -2,6 +2,7 @@ package dev.kelpfs.sftp.user;
 
 import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.nio.FileUser;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,7 +28,7 @@ public final class UsersFile {
      * @param password the plaintext password or a bcrypt hash; empty if the user has none
      * @param keys lines in {@code authorized_keys} format
      */
-    public record Account(SftpUser user, String password, List<String> keys) {}
+    public record Account(FileUser user, String password, List<String> keys) {}
 
     private UsersFile(Map<String, Account> accounts) {
         this.accounts = Map.copyOf(accounts);
@@ -63,7 +64,7 @@ public final class UsersFile {
             user.path("Permissions").forEachEntry((path, names) -> permissions.put(path, texts(names)));
             String home = text(user, "HomeDir");
             return new Account(
-                    new SftpUser(
+                    new FileUser(
                             name,
                             home.isEmpty() ? HOMES.child(name) : EntryPath.parse(home),
                             (int) user.path("Uid").longValue(0),

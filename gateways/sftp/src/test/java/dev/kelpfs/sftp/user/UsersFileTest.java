@@ -4,17 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.sftp.user.FilePermissions.Use;
+import dev.kelpfs.nio.FilePermissions;
+import dev.kelpfs.nio.FilePermissions.Use;
+import dev.kelpfs.nio.FileUser;
 import org.junit.jupiter.api.Test;
 
 class UsersFileTest {
-    private static boolean allows(SftpUser user, Use use, String path) {
+    private static boolean allows(FileUser user, Use use, String path) {
         return user.permissions().allow(use, EntryPath.parse(path));
     }
 
     @Test
     void mostSpecificDirectoryWins() {
-        SftpUser user = UsersFile.parse("""
+        FileUser user = UsersFile.parse("""
                 [{"Username": "u", "Password": "pw", "HomeDir": "/data/u", "Uid": 7, "Gid": 8,
                   "Permissions": {"/data/u": ["*"], "/data/u/inbox": ["write", "list"]}}]""").find("u").orElseThrow().user();
 
