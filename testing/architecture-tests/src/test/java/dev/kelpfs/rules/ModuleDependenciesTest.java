@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
+import java.nio.file.spi.FileSystemProvider;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -279,6 +280,38 @@ class ModuleDependenciesTest {
             }
         }
         assertThat(violations).isEmpty();
+    }
+
+    /** Source: docs/design/files.md. */
+    @Test
+    void adaptersChangeListAndLockFilesOnlyThroughTheFileApi() {
+        Set<String> adapters = Set.of("mount", "sftp", "webdav", "hadoop", "nio");
+        Set<String> wireCalls = Set.of(
+                "conditionally",
+                "create",
+                "createComplete",
+                "update",
+                "append",
+                "delete",
+                "rename",
+                "list",
+                "lock",
+                "write",
+                "store");
+        Set<String> violations = new TreeSet<>();
+        for (JavaClass type : ProductionClasses.ALL) {
+            if (!adapters.contains(moduleOf(type))) continue;
+            type.getMethodCallsFromSelf().stream()
+                    .filter(call ->
+                            moduleOf(call.getTargetOwner()).equals("filerclient") && wireCalls.contains(call.getName()))
+                    .forEach(call -> violations.add(call.getDescription()));
+        }
+        assertThat(violations)
+                .as("calls that bypass FileApi, OpenFile or FileLocks")
+                .isEmpty();
+        assertThat(ProductionClasses.ALL.stream().filter(type -> type.isAssignableTo(FileSystemProvider.class)))
+                .as("java.nio.file providers; a gateway uses KelpFileSystem.forTransfers")
+                .hasSize(1);
     }
 
     @Test
