@@ -61,7 +61,10 @@ public record Modifications(Namespace namespace, ManifestWriter manifestWriter, 
         // Fail fast before storing any data. The check is repeated when the chunks are added to the entry.
         Entry seen = target(namespace.find(path), path, request);
         if (ModifiedEntry.changesData(request)) namespace.requireNoVersions(path);
-        Ttl ttl = Ttl.covering(Math.max(0, seen.getAttributes().getTtlSec()));
+        // An upload may create the file, so its data lives as long as that of any new file at the path.
+        Ttl ttl = request.hasCreated()
+                ? namespace.dataTtl(path)
+                : Ttl.covering(Math.max(0, seen.getAttributes().getTtlSec()));
         Optional<List<FileChunk>> rearranged = rearranged(path, seen, request, ttl, stored);
         List<FileChunk> added = new ArrayList<>(request.getChunksList());
         for (ContentPiece piece : request.getPiecesList()) {
