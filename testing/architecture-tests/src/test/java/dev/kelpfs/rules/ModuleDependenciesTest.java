@@ -282,7 +282,7 @@ class ModuleDependenciesTest {
         assertThat(violations).isEmpty();
     }
 
-    /** Source: docs/design/files.md. */
+    /** Source: docs/design/files.md, The file API. */
     @Test
     void adaptersChangeListAndLockFilesOnlyThroughTheFileApi() {
         Set<String> adapters = Set.of("mount", "sftp", "webdav", "hadoop", "nio");
