@@ -355,7 +355,8 @@ class OpenFileContractIT {
         server.process().kill();
         server.start();
         for (Map.Entry<String, Writer> file : files.entrySet()) {
-            assertThat(text(file.getKey())).as(file.getKey()).isEqualTo("synced");
+            // Starting a process closes its copy of the mount's descriptor, which commits the rest.
+            assertThat(text(file.getKey())).as(file.getKey()).isIn("synced", "synced buffered");
             file.getValue().close();
             assertThat(text(file.getKey())).as(file.getKey()).isEqualTo("synced buffered");
         }
