@@ -15,6 +15,7 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
