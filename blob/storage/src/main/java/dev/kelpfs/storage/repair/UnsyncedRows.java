@@ -17,15 +17,17 @@ import org.slf4j.LoggerFactory;
  * Removes the index rows that a power loss has kept without their records, in a version 3 volume. The index is truncated
  * at the first such row, and {@link TailRepair} then indexes the complete records after it again.
  *
- * <p>Only rows after the last sync are considered, and only if the row or the record is incomplete in the way that a power
- * loss leaves it: cut off, or with zeros in place of what was written. Other corruption is still reported.
+ * <p>Only rows after the last sync are considered, and only if the row or the record is incomplete in the way that a
+ * power loss leaves it: cut off, or with zeros in place of what was written. Other corruption is still reported.
  */
 public final class UnsyncedRows {
     private static final Logger LOG = LoggerFactory.getLogger(UnsyncedRows.class);
     private static final RecordVersion VERSION = RecordVersion.V3;
     private static final int SECTOR_BYTES = 512;
 
-    /** The search ends after this many consecutive rows that are not lost, because a volume may never have been synced. */
+    /**
+     * The search ends after this many consecutive rows that are not lost, because a volume may never have been synced.
+     */
     private static final int MAX_KEPT_ROWS = 128;
 
     /** Beyond this many bytes before the last lost record, only the start and the end of each record are read. */

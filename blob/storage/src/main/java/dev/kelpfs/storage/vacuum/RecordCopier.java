@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Copies individual records from the old data file to the new one. The header, body and timestamp are copied verbatim,
- * the checksum is verified and written in plain form, and the padding is regenerated with a metadata checksum. Not thread-safe.
+ * the checksum is verified and written in plain form, and the padding is regenerated with a metadata checksum. Not
+ * thread-safe.
  */
 final class RecordCopier {
     private final RecordSource source;
@@ -56,6 +57,8 @@ final class RecordCopier {
                 int bodyBytesInRecord =
                         RecordReader.bodyBytes(source.file(), source.path(), source.version(), offset, bodyBytes);
                 if (bodyBytesInRecord == bodyBytes) throw e;
+                // With a wrong length, the filter would see a wrong timestamp and could drop the record as expired.
+                RecordReader.verify(source.file(), source.path(), source.version(), offset, keyBits, bodyBytesInRecord);
                 return copy(keyBits, offset, bodyBytesInRecord, filter);
             }
         } catch (CorruptRecordException e) {

@@ -204,7 +204,9 @@ public final class FoundNeedle implements AutoCloseable {
         } catch (CorruptRecordException e) {
             int recorded = RecordReader.bodyBytes(file.data(), file.path(), file.version(), offset, bodyBytes);
             if (recorded == bodyBytes) throw e;
-            NeedleMetadata metadata = check.of(file.data(), file.path(), file.version(), offset, keyBits, recorded);
+            // Only the checksum of the data shows which length is correct.
+            NeedleMetadata metadata =
+                    RecordReader.verify(file.data(), file.path(), file.version(), offset, keyBits, recorded);
             bodyBytes = recorded;
             return metadata;
         }

@@ -19,11 +19,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records how far each mounted volume of a directory has been synced. After a crash, this tells a write that a power loss
- * has discarded from the loss of durable data. Thread-safe.
+ * Records how far each mounted volume of a directory has been synced. After a crash, this tells a write that a power
+ * loss has discarded from the loss of durable data. Thread-safe.
  *
- * <p>A point is written after each sync of the volume, but is not synced itself, so after a power loss it may be too low.
- * A volume without a point is treated as entirely durable. Write errors are therefore only logged.
+ * <p>A point is written after each sync of the volume, but is not synced itself, so after a power loss it may be too
+ * low. A volume without a point is treated as entirely durable. Write errors are therefore only logged.
  *
  * <p>Source: docs/protocol/disk-format.md, Sync points.
  */

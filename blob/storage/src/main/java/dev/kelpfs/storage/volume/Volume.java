@@ -253,7 +253,8 @@ public final class Volume {
     }
 
     /**
-     * Appends on a disk thread, without waiting and without syncing. Must not be used if the volume {@link #alwaysSyncs}.
+     * Appends on a disk thread, without waiting and without syncing. Must not be used if the volume {@link
+     * #alwaysSyncs}.
      *
      * @return completed on the disk thread as {@link #append} would return or throw; dependent actions must not block
      */

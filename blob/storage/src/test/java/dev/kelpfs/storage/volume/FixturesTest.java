@@ -110,7 +110,8 @@ class FixturesTest {
 
     /**
      * Replays every record and row through the public API with SeaweedFS's timestamps. The only difference is
-     * intentional: the padding, which SeaweedFS ignores, marks an empty file as live and holds the metadata checksum of any other.
+     * intentional: the padding, which SeaweedFS ignores, marks an empty file as live and holds the metadata checksum of
+     * any other.
      */
     @ParameterizedTest
     @CsvSource({"plain,plain_12", "ttl,ttl_18", "vacuumed,vacuumed_23", "before-coding,coded_29"})

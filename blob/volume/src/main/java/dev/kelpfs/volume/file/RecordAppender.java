@@ -64,7 +64,9 @@ final class RecordAppender {
         /** Schedules the next attempt on this event loop, after other connections have been served. */
         void retryLater(Runnable attempt);
 
-        /** Keeps the record's data valid until the write ends, and returns the event loop, to be used from any thread. */
+        /**
+         * Keeps the record's data valid until the write ends, and returns the event loop, to be used from any thread.
+         */
         Executor suspend();
 
         /** Continues with {@link RecordAppender#append} on a virtual thread. */

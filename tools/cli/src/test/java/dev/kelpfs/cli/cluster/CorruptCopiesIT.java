@@ -11,6 +11,8 @@ import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectories;
@@ -18,6 +20,8 @@ import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.volume.VolumeCopyRequest;
+import dev.kelpfs.wire.volume.VolumeEcShardsToVolumeRequest;
+import dev.kelpfs.wire.volume.VolumeMountRequest;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -201,6 +205,42 @@ class CorruptCopiesIT {
                         .contains("corrupt in the other replicas");
                 ErasureCodingIT.shell(cluster, "lock; volume.delete -node=" + first.address() + volume);
                 ErasureCodingIT.shell(cluster, "fs.verify /");
+            }
+        }
+    }
+
+    @Test
+    void resumedDecodeKeepsShardsIfVolumeIsCorrupt(TestDirectory directory) throws Exception {
+        try (InProcessCluster cluster = new InProcessCluster(directory, InProcessCluster.NO_REPAIR)) {
+            InProcessCluster.Node server = cluster.startServer("data", "r1");
+            try (FilerClient filer = BackupDirectory.connect(cluster)) {
+                StoredFile file = store(filer, "/file");
+                ErasureCodingIT.shell(
+                        cluster, "lock; ec.encode -force -ratio=" + BitFlip.RATIO + " -volumeId=" + file.volume());
+                ErasureCodingIT.awaitShards(cluster, 3);
+
+                // A decode is interrupted before it deletes the shards, and the new volume then becomes corrupt.
+                int id = file.chunk.volume().bits();
+                VolumeServerGrpc.VolumeServerBlockingStub stub =
+                        VolumeServerGrpc.newBlockingStub(cluster.channels().to(server.grpc()));
+                stub.volumeEcShardsToVolume(VolumeEcShardsToVolumeRequest.newBuilder()
+                        .setVolumeId(id)
+                        .build());
+                stub.volumeMount(VolumeMountRequest.newBuilder().setVolumeId(id).build());
+                Await.until(
+                        "the master lists the volume",
+                        Await.MAX_TIMEOUT,
+                        () -> ClusterView.of(cluster.topology(), ShardRatios.DEFAULT)
+                                .plain()
+                                .containsKey(file.chunk.volume()));
+                StoredRecord.find(List.of(server.data()), file.chunk)
+                        .getFirst()
+                        .flip(StoredRecord.Field.DATA, List.of())
+                        .apply();
+
+                assertThat(cluster.shell("lock; ec.decode -volumeId=" + file.volume())
+                                .err())
+                        .contains("not removing the shards");
             }
         }
     }

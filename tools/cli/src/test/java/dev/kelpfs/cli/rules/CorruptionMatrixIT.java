@@ -2,12 +2,17 @@ package dev.kelpfs.cli.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.kelpfs.cli.cluster.BitFlip;
 import dev.kelpfs.cli.cluster.InProcessCluster;
 import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
 import dev.kelpfs.cli.cluster.StoredRecord;
 import dev.kelpfs.cli.cluster.StoredRecord.Field;
+import dev.kelpfs.client.Assignment;
+import dev.kelpfs.client.ClientOptions;
+import dev.kelpfs.client.KelpClient;
+import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.real.RealDisk;
@@ -25,6 +30,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -41,6 +47,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Flips a bit in a stored file and reads it through every protocol. No wrong byte may arrive, not even before an error.
@@ -198,6 +205,61 @@ class CorruptionMatrixIT {
         }
     }
 
+    /** Uses the blob API, whose records have every field, and whose responses show most of them. */
+    @ParameterizedTest
+    @EnumSource
+    void detectsFlipInEveryField(Layout layout) throws Exception {
+        assumeTrue(ALL_CELLS || layout == Layout.SINGLE);
+        String collection = "fields-" + layout.ordinal();
+        grow(collection, layout.replication);
+        record Cell(Field field, FileId id, List<Object> intact, List<StoredRecord> records) {}
+        List<Cell> cells = new ArrayList<>();
+        try (KelpClient client =
+                KelpClient.connect(ClientOptions.of(cluster.servers().masterAddress()))) {
+            for (Field field : Field.values()) {
+                // Small records are parsed in one piece, and large ones in parts.
+                for (int bytes : new int[] {1000 + field.ordinal(), BYTES / 2 + field.ordinal()}) {
+                    Assignment assigned = client.assign(
+                            Placement.DEFAULT.inCollection(collection).replicated(layout.replication), 1);
+                    String server = assigned.servers().getFirst().url();
+                    HttpRequest put = HttpRequest.newBuilder(
+                                    URI.create("http://" + server + "/" + assigned.id() + "?ttl=3d"))
+                            .header("Content-Type", "multipart/form-data; boundary=b")
+                            .header("Seaweed-Color", "red")
+                            .POST(BodyPublishers.concat(
+                                    BodyPublishers.ofString(
+                                            "--b\r\nContent-Disposition: form-data; name=\"file\"; filename=\"a.bin\"\r\nContent-Type: audio/x-test\r\nContent-Encoding: gzip\r\n\r\n"),
+                                    BodyPublishers.ofByteArray(gzip(new Seed(SEED.value() + bytes).bytes(bytes))),
+                                    BodyPublishers.ofString("\r\n--b--\r\n")))
+                            .build();
+                    HttpAdapter.checkResponse(HTTP.send(put, BodyHandlers.ofString()));
+                    cells.add(new Cell(
+                            field,
+                            assigned.id(),
+                            response(server, assigned.id()),
+                            StoredRecord.find(directories, assigned.id())));
+                }
+            }
+        }
+        if (layout == Layout.CODED) encode(cells.stream().map(Cell::id));
+        for (Cell cell : cells) {
+            assertThat(cell.intact)
+                    .as("the record has all fields")
+                    .doesNotContain("")
+                    .contains(200);
+            BitFlip flip = cell.records.getLast().flip(cell.field, directories);
+            flip.apply();
+            for (InProcessCluster.Node server : cluster.servers().servers()) {
+                List<Object> found = response(server.address(), cell.id);
+                if (layout != Layout.SINGLE || (int) found.getFirst() < 500)
+                    assertThat(found)
+                            .as("%s of %s from %s", cell.field, cell.id, server.address())
+                            .isEqualTo(cell.intact);
+            }
+            flip.undo();
+        }
+    }
+
     /** Flips the flags that decide how the data is interpreted, in the files whose content that would change. */
     @ParameterizedTest
     @CsvSource({"REPLICATED,true", "CODED,true", "SINGLE,false", "CODED,false"})
@@ -251,6 +313,18 @@ class CorruptionMatrixIT {
         assertThat(succeeds(new Read(read.protocol, false, 0, read.count, copy)))
                 .as(copy.path)
                 .isTrue();
+    }
+
+    /** Returns the status, the headers that come from the record, and the hash of the body. */
+    private static List<Object> response(String server, FileId id) throws Exception {
+        HttpResponse<byte[]> response = HTTP.send(
+                HttpRequest.newBuilder(URI.create("http://" + server + "/" + id))
+                        .build(),
+                BodyHandlers.ofByteArray());
+        List<Object> parts = new ArrayList<>(List.of(response.statusCode(), Arrays.hashCode(response.body())));
+        for (String name : List.of("Content-Type", "Content-Disposition", "Last-Modified", "ETag", "Color"))
+            parts.add(response.headers().firstValue(name).orElse(""));
+        return parts;
     }
 
     private static void encode(Stream<FileId> files) throws Exception {
