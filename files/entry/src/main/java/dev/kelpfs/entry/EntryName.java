@@ -20,4 +20,9 @@ public record EntryName(String directory, String name) {
         int slash = path.lastIndexOf('/', end - 1);
         return new EntryName(slash == 0 ? "/" : path.substring(0, slash), path.substring(slash + 1, end));
     }
+
+    /** Returns the absolute path. */
+    public String path() {
+        return directory.endsWith("/") ? directory + name : directory + "/" + name;
+    }
 }

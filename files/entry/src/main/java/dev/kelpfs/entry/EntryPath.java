@@ -64,7 +64,7 @@ public final class EntryPath implements Comparable<EntryPath> {
      */
     public static EntryPath of(String directory, String name) {
         if (name.isEmpty()) return parse(directory);
-        return parse(directory.endsWith("/") ? directory + name : directory + "/" + name);
+        return parse(new EntryName(directory, name).path());
     }
 
     /**

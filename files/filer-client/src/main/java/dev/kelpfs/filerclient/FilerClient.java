@@ -237,7 +237,7 @@ public final class FilerClient implements AutoCloseable {
 
     private CreateEntryResponse create(CreateEntryRequest request, FilerCalls.Request<CreateEntryResponse> sending)
             throws FilerException {
-        String path = join(request.getDirectory(), request.getEntry().getName());
+        String path = new EntryName(request.getDirectory(), request.getEntry().getName()).path();
         String operation = "creation of " + path;
         boolean isConditional = request.getOExcl() || request.hasCondition();
         return calls.change(
@@ -254,10 +254,6 @@ public final class FilerClient implements AutoCloseable {
                 outcome -> CreateEntryResponse.getDefaultInstance());
     }
 
-    private static String join(String directory, String name) {
-        return directory.endsWith("/") ? directory + name : directory + "/" + name;
-    }
-
     /**
      * Replaces an existing entry.
      *
@@ -265,7 +261,7 @@ public final class FilerClient implements AutoCloseable {
      */
     public void update(UpdateEntryRequest request) throws FilerException {
         boolean isConditional = request.hasCondition() || request.getExpectedExtendedCount() > 0;
-        String path = join(request.getDirectory(), request.getEntry().getName());
+        String path = new EntryName(request.getDirectory(), request.getEntry().getName()).path();
         calls.change(
                 "update of " + path,
                 List.of(path),
@@ -308,7 +304,7 @@ public final class FilerClient implements AutoCloseable {
      * @throws FilerException NOT_EMPTY for a non-empty directory, unless {@code is_recursive} is set
      */
     public boolean delete(DeleteEntryRequest request) throws FilerException {
-        String path = join(request.getDirectory(), request.getName());
+        String path = new EntryName(request.getDirectory(), request.getName()).path();
         String operation = "deletion of " + path;
         return calls.change(
                 operation,
@@ -338,8 +334,8 @@ public final class FilerClient implements AutoCloseable {
 
     /** Like {@link #rename(String, String)}, but with access to all request options. */
     public void rename(AtomicRenameEntryRequest request) throws FilerException {
-        String from = join(request.getOldDirectory(), request.getOldName());
-        String to = join(request.getNewDirectory(), request.getNewName());
+        String from = new EntryName(request.getOldDirectory(), request.getOldName()).path();
+        String to = new EntryName(request.getNewDirectory(), request.getNewName()).path();
         calls.change(
                 "rename of " + from + " to " + to,
                 List.of(from, to),

@@ -231,7 +231,7 @@ abstract class FileTreeContract {
     }
 
     private byte[] read(EntryPath path) throws IOException {
-        try (InputStream in = StoredContent.open(files(), files().find(path).orElseThrow(), 0, size(path))) {
+        try (InputStream in = files().open(files().find(path).orElseThrow(), 0, size(path))) {
             return in.readAllBytes();
         }
     }

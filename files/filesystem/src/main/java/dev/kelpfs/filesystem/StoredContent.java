@@ -33,12 +33,6 @@ public final class StoredContent implements ContentSource {
                 (from, count) -> files.open(entry.getChunksList(), from, count), EntryContent.size(entry));
     }
 
-    /** Opens a byte range of an entry's content. */
-    public static InputStream open(FileTree files, Entry entry, long from, long count) throws IOException {
-        if (entry.getContent().isEmpty()) return files.open(entry.getChunksList(), from, count);
-        return entry.getContent().substring((int) from, (int) (from + count)).newInput();
-    }
-
     @Override
     public long bytes() {
         return bytes;

@@ -4,7 +4,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.content.Preconditions;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
@@ -13,8 +13,6 @@ import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -62,9 +60,8 @@ record DavTree(FileTree files, UrlPaths urls, FileAccess access, StoredLocks loc
 
     private void visitFilesBelow(EntryPath path, Consumer<EntryPath> visitor) throws IOException {
         if (files.find(path).filter(EntryMode::isDirectory).isEmpty()) return;
-        List<Entry> children = new ArrayList<>();
-        files.list(path, NameRange.ALL, children::add);
-        for (Entry child : children) {
+        for (Listing children = files.list(path); children.hasNext(); ) {
+            Entry child = children.next();
             EntryPath at = path.child(child.getName());
             if (EntryMode.isDirectory(child)) visitFilesBelow(at, visitor);
             else visitor.accept(at);

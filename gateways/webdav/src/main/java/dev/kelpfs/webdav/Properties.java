@@ -6,6 +6,7 @@ import dev.kelpfs.core.XmlText;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -32,34 +33,31 @@ record Properties(DavTree tree) {
 
     private record Found(EntryPath path, Entry entry) {}
 
-    /** Per-request listing context. */
-    private record Listing(DavCall call, PropertyRequest requested, Locks locks) {}
+    /** What a request needs to describe each entry. */
+    private record Query(DavCall call, PropertyRequest requested, Locks locks) {}
 
     Response find(DavCall call) throws IOException {
         EntryPath path = call.path();
         Entry entry = tree.require(call, path);
         if (!tree.access().isVisible(call.caller(), path)) throw DavTree.denied(call, path);
-        Listing listing = new Listing(
+        Query query = new Query(
                 call, PropertyRequest.parse(call.document()), tree.locks().read());
         Depth depth = EntryMode.isDirectory(entry) ? call.depth(Depth.INFINITY) : Depth.ZERO;
         StringBuilder out = new StringBuilder(BEGIN);
-        write(listing, path, entry, out);
+        write(query, path, entry, out);
         switch (depth) {
             case ZERO -> {}
             case ONE -> {
-                List<Entry> first = page(path, "");
-                writeAll(listing, path, first, out);
-                if (first.size() == PAGE) {
-                    String last = first.getLast().getName();
+                Listing entries = tree.files().list(path);
+                if (writePage(query, path, entries, out))
                     return Response.of(MULTI_STATUS).header("Content-Type", TYPE).stream(
-                            sink -> stream(listing, path, last, out, sink));
-                }
+                            sink -> stream(query, path, entries, out, sink));
             }
             case INFINITY -> {
                 List<Found> descendants = new ArrayList<>();
                 collect(call, path, descendants);
                 for (Found found : descendants) {
-                    write(listing, found.path, found.entry, out);
+                    write(query, found.path, found.entry, out);
                     if (out.length() > MAX_RESPONSE_CHARACTERS)
                         throw new HttpException(403, "response is too large; use Depth: 1");
                 }
@@ -71,34 +69,23 @@ record Properties(DavTree tree) {
     }
 
     /** Streams the rest of a large directory as it is listed. */
-    private void stream(Listing listing, EntryPath directory, String last, StringBuilder out, BodySink sink)
+    private void stream(Query query, EntryPath directory, Listing entries, StringBuilder out, BodySink sink)
             throws IOException, InterruptedException {
-        String after = last;
-        while (true) {
+        do {
             sink.write(ByteBuffer.wrap(out.toString().getBytes(UTF_8)));
             out.setLength(0);
-            List<Entry> page = page(directory, after);
-            writeAll(listing, directory, page, out);
-            if (page.size() < PAGE) break;
-            after = page.getLast().getName();
-        }
+        } while (writePage(query, directory, entries, out));
         sink.write(ByteBuffer.wrap(out.append(END).toString().getBytes(UTF_8)));
     }
 
-    private List<Entry> page(EntryPath directory, String after) throws IOException {
-        List<Entry> page = new ArrayList<>();
-        tree.files().list(directory, NameRange.after(after).expecting(PAGE), entry -> {
-            page.add(entry);
-            return page.size() < PAGE;
-        });
-        return page;
-    }
-
-    private void writeAll(Listing listing, EntryPath directory, List<Entry> entries, StringBuilder out) {
-        for (Entry entry : entries) {
+    /** Writes the next entries, and returns whether there are more. */
+    private boolean writePage(Query query, EntryPath directory, Listing entries, StringBuilder out) throws IOException {
+        for (int i = 0; i < PAGE && entries.hasNext(); i++) {
+            Entry entry = entries.next();
             EntryPath path = directory.child(entry.getName());
-            if (tree.access().isVisible(listing.call.caller(), path)) write(listing, path, entry, out);
+            if (tree.access().isVisible(query.call.caller(), path)) write(query, path, entry, out);
         }
+        return entries.hasNext();
     }
 
     /**
@@ -124,13 +111,13 @@ record Properties(DavTree tree) {
         }
     }
 
-    private void write(Listing listing, EntryPath path, Entry entry, StringBuilder out) {
-        listing.requested.write(
+    private void write(Query query, EntryPath path, Entry entry, StringBuilder out) {
+        query.requested.write(
                 new LiveProperties.Source(
                         path,
                         entry,
                         DavTree.tag(entry),
-                        listing.locks,
+                        query.locks,
                         at -> tree.urls().url(at, at.equals(path) && EntryMode.isDirectory(entry))),
                 out);
     }

@@ -4,8 +4,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.LockAttributes;
-import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.filesystem.StoredContent;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.FileAccess.Use;
@@ -13,7 +12,6 @@ import dev.kelpfs.webdav.DavCall.Depth;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -95,9 +93,10 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         Optional<Entry> target = tree.files().find(to);
         if (source.isEmpty() || target.isEmpty()) return;
         if (EntryMode.isDirectory(source.get()) && EntryMode.isDirectory(target.get())) {
-            List<Entry> children = new ArrayList<>();
-            tree.files().list(to, NameRange.ALL, children::add);
-            for (Entry child : children) deleteCopies(from.child(child.getName()), to.child(child.getName()));
+            for (Listing children = tree.files().list(to); children.hasNext(); ) {
+                String name = children.next().getName();
+                deleteCopies(from.child(name), to.child(name));
+            }
         }
         tree.files().change(List.of(to), changes -> {
             Optional<Entry> copy = changes.find(to).filter(existing -> isCopy(source.get(), existing));
@@ -193,9 +192,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
             return to;
         });
         if (!isDeep) return;
-        List<Entry> children = new ArrayList<>();
-        tree.files().list(from, NameRange.ALL, children::add);
-        for (Entry child : children) {
+        for (Listing children = tree.files().list(from); children.hasNext(); ) {
+            Entry child = children.next();
             tree.requireAllowed(call, EntryMode.isDirectory(child) ? Use.LIST : Use.READ, from.child(child.getName()));
             copy(call, from.child(child.getName()), child, to.child(child.getName()), true);
         }
@@ -205,7 +203,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         Reads.requireReadable(from, source);
         Entry local = tree.files().fetch(from, source);
         long bytes = EntryContent.size(local);
-        try (InputStream content = StoredContent.open(tree.files(), local, 0, bytes)) {
+        try (InputStream content = tree.files().open(local, 0, bytes)) {
             uploads.store(to, content, bytes, source.getAttributes().getMime(), _ -> {
                 Entry.Builder copy = Entry.newBuilder().putAllExtended(source.getExtendedMap());
                 LockAttributes.ALL.forEach(copy::removeExtended);

@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace.subscription;
 
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.wire.filer.EventNotification;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
@@ -36,7 +37,7 @@ final class EventFilter {
 
     private boolean matches(String directory, String name) {
         if (directories.contains(directory)) return true;
-        String path = directory.endsWith("/") ? directory + name : directory + "/" + name;
+        String path = new EntryName(directory, name).path();
         return path.startsWith(prefix) || prefixes.stream().anyMatch(path::startsWith);
     }
 }

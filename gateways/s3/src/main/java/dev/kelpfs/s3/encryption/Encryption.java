@@ -5,7 +5,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.RangeSource;
-import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.s3.encryption.DecryptingStream.SegmentKeys;
 import dev.kelpfs.s3.kms.KeyManagement;
 import dev.kelpfs.s3.protocol.S3Error;
@@ -257,7 +256,7 @@ public final class Encryption {
     }
 
     private RangeSource read(Optional<CustomerKey> customer, Entry object) throws IOException {
-        if (isPlain(object)) return (from, count) -> StoredContent.open(files, object, from, count);
+        if (isPlain(object)) return (from, count) -> files.open(object, from, count);
         if (EntryContent.size(object) == 0) return (from, count) -> InputStream.nullInputStream();
         Map<String, ByteString> attributes = object.getExtendedMap();
         ByteString stored = attributes.getOrDefault(
@@ -269,7 +268,7 @@ public final class Encryption {
                 segment.key().isPresent() ? serviceKeys.open(segment.key().get()) : key;
         return (from, count) -> {
             List<Segment> segments = count == 0 ? List.of() : Segment.of(object, EncryptionAttributes.iv(object));
-            return new DecryptingStream(StoredContent.open(files, object, from, count), segmentKeys, segments, from);
+            return new DecryptingStream(files.open(object, from, count), segmentKeys, segments, from);
         };
     }
 

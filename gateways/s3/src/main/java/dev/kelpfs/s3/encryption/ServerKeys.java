@@ -5,7 +5,6 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.s3.encryption.Encryption.ObjectKey;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
@@ -153,7 +152,7 @@ final class ServerKeys {
 
     private byte[] readKey(Entry file) throws IOException {
         String text;
-        try (var content = StoredContent.open(files, file, 0, size(file))) {
+        try (var content = files.open(file, 0, size(file))) {
             text = new String(content.readAllBytes(), StandardCharsets.US_ASCII).strip();
         }
         if (text.matches("[0-9a-fA-F]{64}")) return hex(text, FILE.toString());

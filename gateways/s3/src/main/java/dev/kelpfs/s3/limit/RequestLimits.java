@@ -5,7 +5,6 @@ import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.ActionKind;
 import dev.kelpfs.s3.protocol.S3Error;
@@ -67,7 +66,7 @@ public final class RequestLimits {
         if (file.isPresent()) {
             long size = Math.max(
                     EntryContent.size(file.get()), file.get().getContent().size());
-            try (var content = StoredContent.open(files, file.get(), 0, size)) {
+            try (var content = files.open(file.get(), 0, size)) {
                 JsonFormat.parser()
                         .ignoringUnknownFields()
                         .merge(new String(content.readAllBytes(), StandardCharsets.UTF_8), read);

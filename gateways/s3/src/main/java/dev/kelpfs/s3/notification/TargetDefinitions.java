@@ -4,7 +4,6 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.s3.event.TargetArn;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.S3Exception;
@@ -45,7 +44,7 @@ record TargetDefinitions(FileTree files) {
     TargetDefinition read(Entry file) throws IOException {
         String id = file.getName().substring(0, file.getName().length() - SUFFIX.length());
         long size = Math.max(EntryContent.size(file), file.getContent().size());
-        try (var content = StoredContent.open(files, file, 0, size)) {
+        try (var content = files.open(file, 0, size)) {
             return TargetDefinition.parse(
                     id,
                     new String(content.readAllBytes(), StandardCharsets.UTF_8),

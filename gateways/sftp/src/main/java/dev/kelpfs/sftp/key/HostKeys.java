@@ -7,7 +7,6 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.ByteArrayInputStream;
@@ -65,7 +64,7 @@ public final class HostKeys {
             Entry file = known.isPresent()
                     ? known.get()
                     : create(files, clock.instant().getEpochSecond());
-            try (InputStream in = StoredContent.open(files, file, 0, EntryContent.size(file))) {
+            try (InputStream in = files.open(file, 0, EntryContent.size(file))) {
                 List<KeyPair> keys = new ArrayList<>();
                 for (String line :
                         new String(in.readAllBytes(), US_ASCII).lines().toList()) keys.add(pair(line.split(" ")));

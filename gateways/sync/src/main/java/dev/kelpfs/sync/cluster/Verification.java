@@ -1,6 +1,8 @@
 package dev.kelpfs.sync.cluster;
 
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.sync.cluster.Difference.Kind;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
@@ -8,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares two directory trees by name, size and ETag, without reading data. Single-use and not thread-safe. */
 public final class Verification {
-    private static final int PAGE = 1000;
     private static final String SYSTEM = "/topics/.system";
     private static final Comparator<Entry> ORDER =
             Comparator.comparing(entry -> entry.getName().getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
@@ -151,36 +151,24 @@ public final class Verification {
     }
 
     private static String child(String directory, Entry entry) {
-        return directory.equals("/") ? "/" + entry.getName() : directory + "/" + entry.getName();
+        return new EntryName(directory, entry.getName()).path();
     }
 
     /** Iterates over the entries of a directory. */
     private static final class Cursor {
-        private final FilerClient filer;
-        private final String directory;
-        private Iterator<Entry> page;
-        private boolean isLastPage;
+        private final Listing entries;
         /** Null after the last entry. */
         private @Nullable Entry current;
 
         Cursor(FilerClient filer, String directory) throws IOException {
-            this.filer = filer;
-            this.directory = directory;
-            this.page = read("");
-            this.current = page.hasNext() ? page.next() : null;
-        }
-
-        private Iterator<Entry> read(String after) throws IOException {
-            List<Entry> entries = filer.list(directory, after, "", PAGE);
-            isLastPage = entries.size() < PAGE;
-            return entries.iterator();
+            this.entries = filer.list(directory);
+            this.current = entries.hasNext() ? entries.next() : null;
         }
 
         Entry take() throws IOException {
             Entry taken = current;
-            if (taken == null) throw new IllegalStateException("past the end of " + directory);
-            if (!page.hasNext() && !isLastPage) page = read(taken.getName());
-            current = page.hasNext() ? page.next() : null;
+            if (taken == null) throw new IllegalStateException("past the end of the directory");
+            current = entries.hasNext() ? entries.next() : null;
             return taken;
         }
     }

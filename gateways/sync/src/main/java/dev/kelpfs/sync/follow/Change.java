@@ -1,5 +1,6 @@
 package dev.kelpfs.sync.follow;
 
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
@@ -66,8 +67,7 @@ public record Change(
     }
 
     private static Located located(String directory, Entry entry) {
-        return new Located(
-                directory.endsWith("/") ? directory + entry.getName() : directory + "/" + entry.getName(), entry);
+        return new Located(new EntryName(directory, entry.getName()).path(), entry);
     }
 
     /** Returns the old and the new path, or a single path if they are the same. */

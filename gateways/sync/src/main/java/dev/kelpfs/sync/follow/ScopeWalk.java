@@ -1,17 +1,17 @@
 package dev.kelpfs.sync.follow;
 
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
-import java.util.List;
 
 /**
  * Walks all entries in a scope, visiting each directory before its children. Holds one page per open directory in
  * memory.
  */
 public final class ScopeWalk {
-    private static final int PAGE = 1000;
 
     /** Callback for each entry. */
     @FunctionalInterface
@@ -32,17 +32,12 @@ public final class ScopeWalk {
 
     private static void visit(FilerClient filer, Scope scope, String directory, Visitor visitor)
             throws IOException, InterruptedException {
-        String last = "";
-        while (true) {
-            List<Entry> page = filer.list(directory, last, "", PAGE);
-            for (Entry entry : page) {
-                String path = directory.equals("/") ? "/" + entry.getName() : directory + "/" + entry.getName();
-                if (!scope.contains(path)) continue;
-                visitor.visit(new Located(path, entry), entry.getSerializedSize());
-                if (entry.getIsDirectory()) visit(filer, scope, path, visitor);
-            }
-            if (page.size() < PAGE) return;
-            last = page.getLast().getName();
+        for (Listing entries = filer.list(directory); entries.hasNext(); ) {
+            Entry entry = entries.next();
+            String path = new EntryName(directory, entry.getName()).path();
+            if (!scope.contains(path)) continue;
+            visitor.visit(new Located(path, entry), entry.getSerializedSize());
+            if (entry.getIsDirectory()) visit(filer, scope, path, visitor);
         }
     }
 }

@@ -3,11 +3,12 @@ package dev.kelpfs.sync.follow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -24,7 +25,6 @@ public record VersionedObjects(FilerClient filer, String buckets) {
     private static final String LATEST_FILE = "Seaweed-X-Amz-Latest-Version-File-Name";
     private static final String NULL_IS_LATEST = "Seaweed-X-Amz-Null-Version-Is-Latest";
     private static final String DELETE_MARKER = "Seaweed-X-Amz-Delete-Marker";
-    private static final int PAGE = 1000;
     private static final int MAX_NAME_BYTES = 255 - SUFFIX.length();
 
     /** Returns the path of the object that an entry belongs to, or empty if that object is not versioned. */
@@ -39,8 +39,7 @@ public record VersionedObjects(FilerClient filer, String buckets) {
                 return Optional.of(path.substring(0, next - SUFFIX.length()));
         }
         // An object cannot have versions if appending the suffix would exceed the name length limit.
-        boolean canHaveVersions =
-                !isDirectory && path.substring(path.lastIndexOf('/') + 1).getBytes(UTF_8).length <= MAX_NAME_BYTES;
+        boolean canHaveVersions = !isDirectory && EntryName.of(path).name().getBytes(UTF_8).length <= MAX_NAME_BYTES;
         return canHaveVersions && filer.find(path + SUFFIX).isPresent() ? Optional.of(path) : Optional.empty();
     }
 
@@ -71,13 +70,9 @@ public record VersionedObjects(FilerClient filer, String buckets) {
                 .filter(entry -> !entry.getIsDirectory())
                 .filter(predicate)
                 .isPresent()) return true;
-        String last = "";
-        List<Entry> page;
-        do {
-            page = filer.list(object + SUFFIX, last, "v_", PAGE);
-            if (page.stream().anyMatch(predicate)) return true;
-            if (!page.isEmpty()) last = page.getLast().getName();
-        } while (page.size() == PAGE);
+        for (Listing versions = filer.list(object + SUFFIX, "v_"); versions.hasNext(); ) {
+            if (predicate.test(versions.next())) return true;
+        }
         return false;
     }
 
@@ -87,15 +82,11 @@ public record VersionedObjects(FilerClient filer, String buckets) {
      */
     private Optional<Entry> newest(String object, Optional<Entry> plain) throws IOException {
         Optional<Entry> newest = plain;
-        String last = "";
-        List<Entry> page;
-        do {
-            page = filer.list(object + SUFFIX, last, "v_", PAGE);
-            for (Entry version : page) {
-                last = version.getName();
-                if (newest.isEmpty() || BY_TIME.compare(version, newest.get()) > 0) newest = Optional.of(version);
-            }
-        } while (page.size() == PAGE);
+        for (Listing versions = filer.list(object + SUFFIX, "v_"); versions.hasNext(); ) {
+            Entry version = versions.next();
+            if (newest.isEmpty() || BY_TIME.compare(version, newest.get()) > 0) newest = Optional.of(version);
+        }
+
         return newest;
     }
 

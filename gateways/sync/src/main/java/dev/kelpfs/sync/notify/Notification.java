@@ -1,6 +1,7 @@
 package dev.kelpfs.sync.notify;
 
 import dev.kelpfs.core.json.JsonObject;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.wire.filer.Entry;
@@ -34,7 +35,9 @@ public record Notification(String key, Type type, EventNotification message) {
                 .setIsFromOtherCluster(change.isFromOtherCluster())
                 .addAllSignatures(change.signatures());
         change.before().ifPresent(entry -> message.setOldEntry(entry.entry()));
-        change.after().ifPresent(entry -> message.setNewEntry(entry.entry()).setNewParentPath(parent(entry.path())));
+        change.after()
+                .ifPresent(entry -> message.setNewEntry(entry.entry())
+                        .setNewParentPath(EntryName.of(entry.path()).directory()));
         return new Notification(known.path(), type(change), message.build());
     }
 
@@ -44,17 +47,11 @@ public record Notification(String key, Type type, EventNotification message) {
         return change.isRename() ? Type.RENAME : Type.UPDATE;
     }
 
-    private static String parent(String path) {
-        int slash = path.lastIndexOf('/');
-        return slash == 0 ? "/" : path.substring(0, slash);
-    }
-
     /** Returns the path after the change, or the deleted path for a delete. */
     String pathAfter() {
         String parent = message.getNewParentPath();
         return message.hasNewEntry()
-                ? (parent.equals("/") ? "/" : parent + "/")
-                        + message.getNewEntry().getName()
+                ? new EntryName(parent, message.getNewEntry().getName()).path()
                 : key;
     }
 

@@ -1,6 +1,7 @@
 package dev.kelpfs.sync.remote;
 
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
@@ -10,7 +11,6 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.remote.RemoteStorageLocation;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -23,7 +23,6 @@ final class BucketTarget implements ChangeTarget {
     /** Maximum bucket name length before the random suffix, so that the full name fits in 63 characters. */
     private static final int MAX_NAME = 58;
 
-    private static final int PAGE = 1000;
     /** Directory in which S3 gateways keep incomplete uploads. */
     private static final String UPLOADS = ".uploads";
 
@@ -170,16 +169,12 @@ final class BucketTarget implements ChangeTarget {
     }
 
     private void copyFiles(String directory) throws IOException {
-        String last = "";
-        while (true) {
-            List<Entry> page = filer.list(directory, last, "", PAGE);
-            for (Entry entry : page) {
-                String path = directory + "/" + entry.getName();
-                if (!entry.getIsDirectory()) files.copy(new Located(path, entry));
-                else if (!entry.getName().equals(UPLOADS)) copyFiles(path);
-            }
-            if (page.size() < PAGE) return;
-            last = page.getLast().getName();
+        for (Listing entries = filer.list(directory); entries.hasNext(); ) {
+            Entry entry = entries.next();
+
+            String path = directory + "/" + entry.getName();
+            if (!entry.getIsDirectory()) files.copy(new Located(path, entry));
+            else if (!entry.getName().equals(UPLOADS)) copyFiles(path);
         }
     }
 

@@ -24,7 +24,6 @@ import java.util.function.UnaryOperator;
 /** A filer's mounts and remote storages, re-read on every call. Thread-safe. */
 final class Mounts implements AutoCloseable {
     private static final int MODE = 0600;
-    private static final int PAGE = 1000;
 
     private final FilerClient filer;
     private final Map<RemoteConf, RemoteStorage> open = new HashMap<>();
@@ -107,7 +106,7 @@ final class Mounts implements AutoCloseable {
     String primaryStorage() throws IOException {
         String primary = mapping().getPrimaryBucketStorageName();
         if (!primary.isEmpty()) return primary;
-        List<String> names = filer.list(RemoteMounts.DIRECTORY, "", "", PAGE).stream()
+        List<String> names = filer.list(RemoteMounts.DIRECTORY).toList().stream()
                 .map(Entry::getName)
                 .filter(name -> name.endsWith(RemoteMounts.CONFIGURATION_SUFFIX))
                 .toList();

@@ -6,6 +6,7 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.ContentAttributes;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
@@ -116,9 +117,9 @@ record RemoteEntryUpdater(FilerClient filer) {
      * @param skipsWriteBack whether to exclude this change from write-back
      */
     private Outcome update(String path, Entry before, Entry after, boolean skipsWriteBack) throws IOException {
-        int slash = path.lastIndexOf('/');
+
         UpdateEntryRequest.Builder request = UpdateEntryRequest.newBuilder()
-                .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
+                .setDirectory(EntryName.of(path).directory())
                 .setEntry(after)
                 .setCondition(sameContent(before));
         if (skipsWriteBack) request.addSignatures(RemoteMounts.SIGNATURE);

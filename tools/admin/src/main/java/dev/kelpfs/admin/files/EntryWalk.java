@@ -1,7 +1,9 @@
 package dev.kelpfs.admin.files;
 
 import dev.kelpfs.admin.ProgressMeter;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -10,7 +12,6 @@ import java.util.List;
 
 /** Walks a filer's directories page by page, so that memory use does not grow with directory size. */
 public final class EntryWalk {
-    private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
     private final Runnable onEntry;
@@ -45,15 +46,11 @@ public final class EntryWalk {
      * @param prefix visit only names with this prefix
      */
     public void children(String directory, String prefix, Visitor visitor) throws IOException {
-        String last = "";
-        while (true) {
-            List<Entry> page = filer.list(directory, last, prefix, PAGE_SIZE);
-            for (Entry entry : page) {
-                visitor.visit(directory, entry);
-                onEntry.run();
-            }
-            if (page.size() < PAGE_SIZE) return;
-            last = page.getLast().getName();
+        for (Listing entries = filer.list(directory, prefix); entries.hasNext(); ) {
+            Entry entry = entries.next();
+
+            visitor.visit(directory, entry);
+            onEntry.run();
         }
     }
 
@@ -69,6 +66,6 @@ public final class EntryWalk {
     }
 
     public static String join(String directory, String name) {
-        return directory.equals("/") ? "/" + name : directory + "/" + name;
+        return new EntryName(directory, name).path();
     }
 }

@@ -8,6 +8,7 @@ import dev.kelpfs.cli.tool.ToolRun;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.IoErrorText;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
@@ -195,14 +196,14 @@ final class TreeCopy {
 
     private void createDirectory(String path, FuseAttributes attributes) throws IOException {
         if (filer.find(path).map(Entry::getIsDirectory).orElse(false)) return;
-        int slash = path.lastIndexOf('/');
+
         FuseAttributes entryAttributes = attributes.toBuilder()
                 .setFileMode(attributes.getFileMode() | EntryMode.DIRECTORY)
                 .build();
         filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
+                .setDirectory(EntryName.of(path).directory())
                 .setEntry(Entry.newBuilder()
-                        .setName(path.substring(slash + 1))
+                        .setName(EntryName.of(path).name())
                         .setIsDirectory(true)
                         .setAttributes(entryAttributes))
                 .build());

@@ -9,7 +9,6 @@ import dev.kelpfs.entry.LockAttributes;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.LocalFileTree;
-import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.ByteArrayInputStream;
@@ -182,8 +181,7 @@ final class CellFiles {
     }
 
     String content(Entry entry) throws IOException {
-        try (InputStream in =
-                StoredContent.open(files, entry, 0, entry.getAttributes().getFileSize())) {
+        try (InputStream in = files.open(entry, 0, entry.getAttributes().getFileSize())) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
     }

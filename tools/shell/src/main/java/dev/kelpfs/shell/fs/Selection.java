@@ -1,6 +1,7 @@
 package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
@@ -31,12 +32,11 @@ record Selection(String directory, String prefix) {
     }
 
     static String parent(String path) {
-        int slash = path.lastIndexOf('/');
-        return slash == 0 ? "/" : path.substring(0, slash);
+        return EntryName.of(path).directory();
     }
 
     /** Returns the last path segment; empty for the root. */
     static String name(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
+        return EntryName.of(path).name();
     }
 }

@@ -4,6 +4,7 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.Principal;
@@ -26,7 +27,6 @@ import java.util.random.RandomGenerator;
 public final class AccountCommands {
     private static final Flag ID = Flag.text("id", "", "12-digit account ID");
     private static final int ACCOUNT_ID_DIGITS = 12;
-    private static final int PAGE_SIZE = 1000;
     private static final String OWNER = "Seaweed-X-Amz-Owner";
 
     private AccountCommands() {}
@@ -164,17 +164,14 @@ public final class AccountCommands {
     private static List<String> buckets(FilerClient filer, String id) throws IOException {
         String directory = filer.configuration().getDirBuckets();
         List<String> found = new ArrayList<>();
-        String last = "";
-        List<Entry> page;
-        do {
-            page = filer.list(directory, last, "", PAGE_SIZE);
-            for (Entry entry : page) {
-                last = entry.getName();
-                boolean isOwn = entry.containsExtended(OWNER)
-                        && entry.getExtendedOrThrow(OWNER).toStringUtf8().equals(id);
-                if (isOwn) found.add(last);
-            }
-        } while (page.size() == PAGE_SIZE);
+        for (Listing entries = filer.list(directory); entries.hasNext(); ) {
+            Entry entry = entries.next();
+
+            boolean isOwn = entry.containsExtended(OWNER)
+                    && entry.getExtendedOrThrow(OWNER).toStringUtf8().equals(id);
+            if (isOwn) found.add(entry.getName());
+        }
+
         return found;
     }
 }

@@ -28,7 +28,6 @@ import java.util.Set;
 /** Syncs the entries under a mounted directory with the bucket listing, without fetching content. */
 final class MetadataSync {
     private static final int FILE_MODE = 0660;
-    private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
     private final EntryEdits edits;
@@ -118,13 +117,7 @@ final class MetadataSync {
     private Map<String, Entry> entries(String parentPath) throws IOException {
         if (parentPath.equals(cachedDirectory)) return cachedEntries;
         Map<String, Entry> entries = new HashMap<>();
-        String last = "";
-        List<Entry> page;
-        do {
-            page = filer.list(parentPath, last, "", PAGE_SIZE);
-            for (Entry entry : page) entries.put(entry.getName(), entry);
-            if (!page.isEmpty()) last = page.getLast().getName();
-        } while (page.size() == PAGE_SIZE);
+        for (Entry entry : filer.list(parentPath).toList()) entries.put(entry.getName(), entry);
         cachedDirectory = parentPath;
         cachedEntries = entries;
         return entries;

@@ -3,6 +3,7 @@ package dev.kelpfs.shell.remote;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.command.CommandRun;
@@ -20,7 +21,6 @@ import java.util.Map;
  * @param location the remote location, whose {@code key} is the object key prefix, with a trailing slash unless empty
  */
 record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String path, Location location) {
-    private static final int PAGE_SIZE = 1000;
 
     /** An operation on a directory. */
     @FunctionalInterface
@@ -124,15 +124,11 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
     }
 
     private void visit(String directory, FileVisitor visitor) throws IOException {
-        String last = "";
-        List<Entry> page;
-        do {
-            page = filer.list(directory, last, "", PAGE_SIZE);
-            for (Entry entry : page) {
-                last = entry.getName();
-                if (entry.getIsDirectory()) visit(directory + "/" + entry.getName(), visitor);
-                else visitor.visit(directory, entry);
-            }
-        } while (page.size() == PAGE_SIZE);
+        for (Listing entries = filer.list(directory); entries.hasNext(); ) {
+            Entry entry = entries.next();
+
+            if (entry.getIsDirectory()) visit(directory + "/" + entry.getName(), visitor);
+            else visitor.visit(directory, entry);
+        }
     }
 }

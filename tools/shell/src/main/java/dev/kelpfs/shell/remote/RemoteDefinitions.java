@@ -26,7 +26,6 @@ import java.util.Optional;
 final class RemoteDefinitions {
     private static final String MAPPING = RemoteMounts.DIRECTORY + "/" + RemoteMounts.MAPPING;
     private static final int MODE = 0600;
-    private static final int PAGE_SIZE = 1000;
 
     private final FilerClient filer;
     private final InstantSource clock;
@@ -38,7 +37,7 @@ final class RemoteDefinitions {
 
     List<RemoteConf> storages() throws IOException {
         List<RemoteConf> storages = new ArrayList<>();
-        for (Entry file : filer.list(RemoteMounts.DIRECTORY, "", "", PAGE_SIZE)) {
+        for (Entry file : filer.list(RemoteMounts.DIRECTORY).toList()) {
             if (file.getName().endsWith(RemoteMounts.CONFIGURATION_SUFFIX)) storages.add(parse(file));
         }
         return storages;

@@ -2,6 +2,7 @@ package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.remote.RemoteStorage;
@@ -149,7 +150,7 @@ final class RemoteMountCommand {
     private static void createDirectory(CommandRun run, FilerClient filer, String path, String storage)
             throws IOException {
         if (filer.find(path).isPresent()) return;
-        int slash = path.lastIndexOf('/');
+
         Instant now = run.admin().clock().instant();
         // Record the exact creation time: deletions from before this time are not propagated to the remote storage.
         FuseAttributes.Builder attributes = FuseAttributes.newBuilder()
@@ -158,13 +159,13 @@ final class RemoteMountCommand {
                 .setCrtime(now.getEpochSecond())
                 .setCrtimeNs(now.getNano());
         Entry directory = Entry.newBuilder()
-                .setName(path.substring(slash + 1))
+                .setName(EntryName.of(path).name())
                 .setIsDirectory(true)
                 .setAttributes(attributes)
                 .setRemoteEntry(RemoteEntry.newBuilder().setStorageName(storage))
                 .build();
         filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(slash == 0 ? "/" : path.substring(0, slash))
+                .setDirectory(EntryName.of(path).directory())
                 .setEntry(directory)
                 .build());
     }

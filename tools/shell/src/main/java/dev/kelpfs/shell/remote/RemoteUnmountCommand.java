@@ -5,6 +5,7 @@ import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
+import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.shell.command.CommandRun;
@@ -15,14 +16,12 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** The {@code remote.unmount} command. Source: docs/protocol/shell.md, Command overview. */
 final class RemoteUnmountCommand {
     private static final int MAX_LISTED = 10;
-    private static final int PAGE_SIZE = 1000;
 
     static final ShellCommand COMMAND = ShellCommand.named(
                     "remote.unmount", "unmount a remote bucket without modifying it")
@@ -94,19 +93,15 @@ final class RemoteUnmountCommand {
     /** Removes the files that came from the remote storage, and then any empty directories. */
     private static void remove(FilerClient filer, String directory, Set<String> kept, Progress progress)
             throws IOException {
-        String last = "";
-        List<Entry> page;
-        do {
-            page = filer.list(directory, last, "", PAGE_SIZE);
-            for (Entry entry : page) {
-                last = entry.getName();
-                if (entry.getIsDirectory()) remove(filer, directory + "/" + entry.getName(), kept, progress);
-                boolean existsRemotely =
-                        MetadataRule.isUnchanged(entry) && !kept.contains(directory + "/" + entry.getName());
-                if (entry.getIsDirectory() || existsRemotely) delete(filer, directory, entry);
-                progress.add(1, 0);
-            }
-        } while (page.size() == PAGE_SIZE);
+        for (Listing entries = filer.list(directory); entries.hasNext(); ) {
+            Entry entry = entries.next();
+
+            if (entry.getIsDirectory()) remove(filer, directory + "/" + entry.getName(), kept, progress);
+            boolean existsRemotely =
+                    MetadataRule.isUnchanged(entry) && !kept.contains(directory + "/" + entry.getName());
+            if (entry.getIsDirectory() || existsRemotely) delete(filer, directory, entry);
+            progress.add(1, 0);
+        }
     }
 
     private static void delete(FilerClient filer, String directory, Entry entry) throws IOException {

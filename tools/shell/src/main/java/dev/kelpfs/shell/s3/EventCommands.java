@@ -28,7 +28,6 @@ public final class EventCommands {
     private static final String DELIVERIES = "/etc/s3/event-deliveries";
     private static final String SUFFIX = ".json";
     private static final int MODE = 0600;
-    private static final int PAGE_SIZE = 1000;
     private static final String RULES = "s3-bucket-notification-configuration-xml";
 
     /** The setting names supported by each target type; they match the keys in {@code notification.toml}. */
@@ -216,7 +215,7 @@ public final class EventCommands {
 
     private static void list(CommandRun run, FilerClient filer) throws CommandException, IOException {
         long latest = filer.latestChangeNanos();
-        for (Entry file : filer.list(DIRECTORY, "", "", PAGE_SIZE)) {
+        for (Entry file : filer.list(DIRECTORY).toList()) {
             if (!file.getName().endsWith(SUFFIX)) continue;
             String name = file.getName().substring(0, file.getName().length() - SUFFIX.length());
             Map<String, Object> shown = new LinkedHashMap<>();
