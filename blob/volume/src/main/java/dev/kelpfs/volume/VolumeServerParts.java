@@ -309,13 +309,17 @@ final class VolumeServerParts {
     private ReplicaLocator volumeLocations() {
         if (config.get(VolumeServerConfig.MASTERS).isEmpty()) return ReplicaLocator.WITHOUT_MASTER;
         return new CachedLocations(
-                new MasterLookups(master::master, master::ownMasters, server.channels(), environment.ticker()),
+                masterLookups()::lookup,
                 environment.ticker(),
                 lookup -> Thread.ofVirtual().name("kelp-lookup").start(lookup));
     }
 
+    private MasterLookups masterLookups() {
+        return new MasterLookups(master::master, master::ownMasters, server.channels(), environment.ticker());
+    }
+
     private ErasureCodedVolumes createEcVolumes() {
-        MasterShardLookups masters = new MasterShardLookups(master::master, master::ownMasters, server.channels());
+        MasterShardLookups masters = new MasterShardLookups(masterLookups());
         return new ErasureCodedVolumes(
                 store.shards(),
                 server.channels(),

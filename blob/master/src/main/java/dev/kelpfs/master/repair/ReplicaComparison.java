@@ -88,10 +88,8 @@ final class ReplicaComparison {
     ReplicaReconciler.Result reconcile(ReplicatedVolume volume) {
         Map<ServerAddress, VolumeDigest> state = diverged.getOrDefault(volume.id(), Map.of());
         try {
-            ReplicaReconciler.Result result = reconciler.reconcile(
-                    volume.id(),
-                    volume.servers().stream().map(StorageServer::address).toList(),
-                    ReplicaReconciler.Mode.RECONCILE);
+            ReplicaReconciler.Result result =
+                    reconciler.reconcile(volume.id(), volume.addresses(), ReplicaReconciler.Mode.RECONCILE);
             if (result.equal()) knownInSync.put(volume.id(), state);
             else failures.put(volume.id(), new Failure(state, result.text()));
             return result;

@@ -1,12 +1,15 @@
 package dev.kelpfs.repair.cluster;
 
 import dev.kelpfs.core.CollectionName;
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ReplicaPlacement;
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -66,5 +69,26 @@ public record ReplicatedVolume(
         return serversByKind.entrySet().stream()
                 .map(kind -> kind.getKey() + " on " + kind.getValue())
                 .collect(Collectors.joining("; "));
+    }
+
+    /** Returns whether every replica accepts new files. */
+    public boolean isWritable() {
+        return conflict.isEmpty() && replicas.stream().noneMatch(replica -> replica.readOnly() || replica.tiered());
+    }
+
+    /** Returns whether data keeps its collection, replication, TTL and disk type if it moves to the other volume. */
+    public boolean hasLayoutOf(ReplicatedVolume other) {
+        return collection.equals(other.collection)
+                && ttl.equals(other.ttl)
+                && placement.equals(other.placement)
+                && diskTypes().equals(other.diskTypes());
+    }
+
+    private Set<DiskType> diskTypes() {
+        return replicas.stream().map(VolumeReplica::diskType).collect(Collectors.toSet());
+    }
+
+    public List<ServerAddress> addresses() {
+        return replicas.stream().map(VolumeReplica::address).toList();
     }
 }

@@ -18,10 +18,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Looks up a volume's location on the master that receives this server's heartbeats, then on the other known masters,
+ * Sends lookups to the master that receives this server's heartbeats, then to the other known masters,
  * until one responds or the timeout expires. Thread-safe.
  *
  * @param current the master this server is currently registered with
@@ -31,8 +32,7 @@ public record MasterLookups(
         Supplier<Optional<ServerAddress>> current,
         Supplier<List<ServerAddress>> others,
         RpcChannels channels,
-        Ticker ticker)
-        implements LocationSource {
+        Ticker ticker) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration MASTER_TIMEOUT = Duration.ofSeconds(2);
 
@@ -41,8 +41,16 @@ public record MasterLookups(
     /**
      * Looks up the volume on each master in turn, and returns {@link LocationResult.Unknown} if none responds in time.
      */
-    @Override
     public LocationResult lookup(VolumeId volume) {
+        return ask(stub -> lookup(stub, volume), LocationResult.Unknown::new);
+    }
+
+    /**
+     * Sends a request to each master in turn.
+     *
+     * @param onFailure returns the result if no master responds in time, given the reason
+     */
+    public <A> A ask(Function<SeaweedGrpc.SeaweedBlockingStub, A> request, Function<String, A> onFailure) {
         Set<ServerAddress> masters = new LinkedHashSet<>();
         current.get().ifPresent(masters::add);
         masters.addAll(others.get());
@@ -57,22 +65,21 @@ public record MasterLookups(
             Duration remaining = TIMEOUT.minus(ticker.since(startNanos));
             if (!remaining.isPositive()) break;
             try {
-                return lookup(master, volume, remaining.compareTo(timeout) < 0 ? remaining : timeout);
+                return request.apply(SeaweedGrpc.newBlockingStub(channels.to(master))
+                        .withDeadlineAfter(Math.min(remaining.toMillis(), timeout.toMillis()), TimeUnit.MILLISECONDS));
             } catch (StatusRuntimeException e) {
                 reason = "master " + master + ": " + GrpcStatusText.of(e.getStatus());
             } catch (IllegalArgumentException e) {
                 reason = "master " + master + " returned an invalid address: " + e.getMessage();
             }
         }
-        return new LocationResult.Unknown(reason);
+        return onFailure.apply(reason);
     }
 
-    private LocationResult lookup(ServerAddress master, VolumeId volume, Duration timeout) {
-        LookupVolumeResponse response = SeaweedGrpc.newBlockingStub(channels.to(master))
-                .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                .lookupVolume(LookupVolumeRequest.newBuilder()
-                        .addVolumeOrFileIds(volume.toString())
-                        .build());
+    private static LocationResult lookup(SeaweedGrpc.SeaweedBlockingStub stub, VolumeId volume) {
+        LookupVolumeResponse response = stub.lookupVolume(LookupVolumeRequest.newBuilder()
+                .addVolumeOrFileIds(volume.toString())
+                .build());
         List<ReplicaLocation> replicas = new ArrayList<>();
         for (LookupVolumeResponse.VolumeIdLocation found : response.getVolumeIdLocationsList()) {
             for (Location location : found.getLocationsList()) replicas.add(toReplicaLocation(location));

@@ -101,7 +101,12 @@ public final class IamApi {
      * @return the response document
      * @throws dev.kelpfs.identity.protocol.IamException if the call is rejected
      */
-    public String respond(Call received, String requestId) throws IOException {
+    public String respond(Call call, String requestId) throws IOException {
+        return execute(call).toXml(call.service(), call.action(), requestId);
+    }
+
+    /** Like {@link #respond}, but returns the result as a value, for callers in this process. */
+    public ResponseDocument execute(Call received) throws IOException {
         AccountActions accountActions = of(received);
         AccountActions.Action action = accountActions
                 .find(received.service(), received.action())
@@ -109,16 +114,9 @@ public final class IamApi {
                         received.service().code() + " action " + received.action() + " is not supported"));
         Call call = received.service() == Service.IAM ? canonicalize(received, accountActions.files()) : received;
         if (call.service() == Service.IAM) authorize(call, accountActions.files());
-        IOException[] failed = new IOException[1];
-        String document = ResponseDocument.of(call.service(), call.action(), requestId, response -> {
-            try {
-                action.run(call, response);
-            } catch (IOException e) {
-                failed[0] = e;
-            }
-        });
-        if (failed[0] != null) throw failed[0];
-        return document;
+        ResponseDocument result = ResponseDocument.result(call.action());
+        action.run(call, result);
+        return result;
     }
 
     /**

@@ -3,15 +3,29 @@ package dev.kelpfs.identity.protocol;
 import dev.kelpfs.core.XmlText;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Builds the XML response to a call. Element names are not validated; text is escaped. Not thread-safe. */
+/** An element of the response to a call. Gateways render the tree as XML, and in-process callers read it directly. Element names are not validated. Not thread-safe. */
 public final class ResponseDocument {
-    private final StringBuilder out = new StringBuilder(1024);
+    private final String name;
+    private final String text;
+    private final List<ResponseDocument> children = new ArrayList<>();
 
-    private ResponseDocument() {}
+    private ResponseDocument(String name, String text) {
+        this.name = name;
+        this.text = text;
+    }
+
+    /** Returns the empty result of an action. */
+    public static ResponseDocument result(String action) {
+        return new ResponseDocument(action + "Result", "");
+    }
 
     /**
      * Returns a success response.
@@ -19,46 +33,61 @@ public final class ResponseDocument {
      * @param result writes the call's result
      */
     public static String of(Service service, String action, String requestId, Consumer<ResponseDocument> result) {
-        return new ResponseDocument()
-                .root(
-                        service,
-                        action + "Response",
-                        response -> response.open(action + "Result", result)
-                                .open("ResponseMetadata", metadata -> metadata.text("RequestId", requestId)));
+        ResponseDocument document = result(action);
+        result.accept(document);
+        return document.toXml(service, action, requestId);
+    }
+
+    /** Renders this result as a success response. */
+    public String toXml(Service service, String action, String requestId) {
+        ResponseDocument root = new ResponseDocument(action + "Response", "");
+        root.children.add(this);
+        return root.open("ResponseMetadata", metadata -> metadata.text("RequestId", requestId))
+                .render(service);
     }
 
     /** Returns an error response. */
     public static String of(Service service, IamException rejection, String requestId) {
-        return new ResponseDocument()
-                .root(
-                        service,
-                        "ErrorResponse",
-                        response -> response.open(
-                                        "Error",
-                                        error -> error.text("Type", rejection.status() < 500 ? "Sender" : "Receiver")
-                                                .text("Code", rejection.code())
-                                                .text("Message", rejection.reason()))
-                                .text("RequestId", requestId));
+        return new ResponseDocument("ErrorResponse", "")
+                .open(
+                        "Error",
+                        error -> error.text("Type", rejection.status() < 500 ? "Sender" : "Receiver")
+                                .text("Code", rejection.code())
+                                .text("Message", rejection.reason()))
+                .text("RequestId", requestId)
+                .render(service);
     }
 
-    private String root(Service service, String name, Consumer<ResponseDocument> content) {
-        out.append('<')
-                .append(name)
-                .append(" xmlns=\"")
-                .append(service.namespace())
-                .append("\">");
-        content.accept(this);
-        return end(name).out.toString();
+    private String render(Service service) {
+        return render(new StringBuilder(1024), " xmlns=\"" + service.namespace() + "\"")
+                .toString();
     }
 
-    private ResponseDocument begin(String name) {
-        out.append('<').append(name).append('>');
-        return this;
+    private StringBuilder render(StringBuilder out, String attributes) {
+        out.append('<').append(name).append(attributes).append('>').append(XmlText.escape(text));
+        children.forEach(child -> child.render(out, ""));
+        return out.append("</").append(name).append('>');
     }
 
-    private ResponseDocument end(String name) {
-        out.append("</").append(name).append('>');
-        return this;
+    /** Returns this element's own text. */
+    public String text() {
+        return text;
+    }
+
+    /** Returns the text of the first descendant with this name, or an empty string if there is none. */
+    public String text(String name) {
+        return find(name).map(ResponseDocument::text).orElse("");
+    }
+
+    /** Returns the members of the first list with this name. */
+    public List<ResponseDocument> members(String list) {
+        return find(list).map(found -> List.copyOf(found.children)).orElse(List.of());
+    }
+
+    private Optional<ResponseDocument> find(String wanted) {
+        return children.stream()
+                .flatMap(child -> child.name.equals(wanted) ? Stream.of(child) : child.find(wanted).stream())
+                .findFirst();
     }
 
     /**
@@ -67,13 +96,14 @@ public final class ResponseDocument {
      * @param content writes the element's content
      */
     public ResponseDocument open(String name, Consumer<ResponseDocument> content) {
-        content.accept(begin(name));
-        return end(name);
+        children.add(new ResponseDocument(name, ""));
+        content.accept(children.getLast());
+        return this;
     }
 
     public ResponseDocument text(String name, String value) {
-        begin(name).out.append(XmlText.escape(value));
-        return end(name);
+        children.add(new ResponseDocument(name, value));
+        return this;
     }
 
     /** Writes a text element unless the value is empty. */

@@ -4,10 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.StoredContent;
-import dev.kelpfs.fs.Changes;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.IamException;
@@ -15,8 +12,6 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.kelp.IamDetails;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -42,7 +37,7 @@ public final class IamFiles {
     private static final Comparator<String> ORDER =
             String.CASE_INSENSITIVE_ORDER.thenComparing(Comparator.naturalOrder());
 
-    private final FileTree files;
+    private final IamStorage files;
     private final InstantSource clock;
     private final IamAccount account;
 
@@ -52,6 +47,10 @@ public final class IamFiles {
     }
 
     public IamFiles(FileTree files, InstantSource clock, IamAccount account) {
+        this(new TreeStorage(files), clock, account);
+    }
+
+    public IamFiles(IamStorage files, InstantSource clock, IamAccount account) {
         this.files = files;
         this.clock = clock;
         this.account = account;
@@ -79,14 +78,22 @@ public final class IamFiles {
                 .orElse(name);
     }
 
+    /** Returns the stored names of the records of all accounts. The default account finds records by these names. */
+    public List<String> storedNames(RecordKind<?> kind) throws IOException {
+        List<String> names = new ArrayList<>();
+        files.list(kind.directory(), file -> {
+            if (file.getName().endsWith(RecordKind.SUFFIX)) names.add(kind.name(file.getName()));
+        });
+        return names;
+    }
+
     /** Returns this account's files by record name, excluding its root user. */
     private SortedMap<String, Entry> names(RecordKind<?> kind) throws IOException {
         SortedMap<String, Entry> found = new TreeMap<>(ORDER);
-        files.list(kind.directory(), NameRange.ALL, file -> {
-            if (!file.getName().endsWith(RecordKind.SUFFIX)) return true;
+        files.list(kind.directory(), file -> {
+            if (!file.getName().endsWith(RecordKind.SUFFIX)) return;
             AccountName name = AccountName.of(kind.name(file.getName()));
             if (account.holds(name) && !name.isRoot()) found.put(name.name(), file);
-            return true;
         });
         return found;
     }
@@ -133,7 +140,7 @@ public final class IamFiles {
     private <M extends Message> StoredRecord<M> read(RecordKind<M> kind, Entry file) throws IOException {
         String name = kind.name(file.getName());
         return new StoredRecord<>(
-                AccountName.of(name).name(), account.shown(kind.parse(name, text(files, file))), details(file));
+                AccountName.of(name).name(), account.shown(kind.parse(name, files.text(file))), details(file));
     }
 
     /**
@@ -153,20 +160,11 @@ public final class IamFiles {
         }
     }
 
-    static String text(FileTree files, Entry file) throws IOException {
-        try (var content = StoredContent.of(files, file)) {
-            return new String(content.readAll(), StandardCharsets.UTF_8);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while reading /etc/iam");
-        }
-    }
-
     /** A transaction. Confined to the thread that runs the {@link Step}. */
     public final class Transaction {
-        private final Changes changes;
+        private final IamStorage.Entries changes;
 
-        private Transaction(Changes changes) {
+        private Transaction(IamStorage.Entries changes) {
             this.changes = changes;
         }
 
@@ -209,7 +207,7 @@ public final class IamFiles {
         }
 
         public void delete(RecordKind<?> kind, String name) throws IOException {
-            changes.delete(path(kind, name));
+            changes.set(path(kind, name), Optional.empty());
         }
 
         /** Returns a record's stored name, which is unique across accounts. */
@@ -223,7 +221,7 @@ public final class IamFiles {
 
         Optional<String> text(EntryPath path) throws IOException {
             Optional<Entry> file = changes.find(path);
-            return file.isEmpty() ? Optional.empty() : Optional.of(IamFiles.text(files, file.get()));
+            return file.isEmpty() ? Optional.empty() : Optional.of(files.text(file.get()));
         }
 
         void put(EntryPath path, String text) throws IOException {
@@ -246,7 +244,7 @@ public final class IamFiles {
                             .setMime("application/json")
                             .setFileSize(content.size()));
             if (!details.isEmpty()) file.putExtended(DETAILS, details);
-            changes.put(path, file.build());
+            changes.set(path, Optional.of(file.build()));
         }
     }
 
@@ -261,6 +259,6 @@ public final class IamFiles {
 
     /** Applies several changes atomically. */
     public <T> T change(Step<T> step) throws IOException {
-        return files.change(List.of(), changes -> step.run(new Transaction(changes)));
+        return files.change(changes -> step.run(new Transaction(changes)));
     }
 }

@@ -5,7 +5,6 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.StoredIam;
 import dev.kelpfs.identity.policy.Policy;
@@ -33,13 +32,13 @@ import tools.jackson.databind.JsonNode;
  * <p>Source: docs/protocol/s3.md, Identities.
  */
 record IdentityRecords(FileTree files) {
-    static final EntryPath IDENTITIES = EntryPath.parse("/etc/iam/identities");
+    static final EntryPath IDENTITIES = RecordKind.USERS.directory();
     static final String SUFFIX = ".json";
-    private static final EntryPath POLICIES = EntryPath.parse("/etc/iam/policies");
-    private static final EntryPath GROUPS = EntryPath.parse("/etc/iam/groups");
-    private static final EntryPath ROLES = EntryPath.parse("/etc/iam/roles");
+    private static final EntryPath POLICIES = RecordKind.POLICIES.directory();
+    private static final EntryPath GROUPS = RecordKind.GROUPS.directory();
+    private static final EntryPath ROLES = RecordKind.ROLES.directory();
     private static final EntryPath SESSION_KEYS = EntryPath.parse("/etc/iam/session-keys.json");
-    private static final EntryPath SERVICE_ACCOUNTS = EntryPath.parse("/etc/iam/service_accounts");
+    private static final EntryPath SERVICE_ACCOUNTS = RecordKind.SERVICE_ACCOUNTS.directory();
     /** The file that holds legacy policies and the inline policies of users and groups. */
     static final EntryPath INLINE = EntryPath.parse("/etc/iam/policies.json");
 
@@ -69,10 +68,10 @@ record IdentityRecords(FileTree files) {
         for (Entry file : files(SERVICE_ACCOUNTS)) merge(SERVICE_ACCOUNTS, file, all.addServiceAccountsBuilder());
         for (Entry file : files(POLICIES)) {
             String name = file.getName().substring(0, file.getName().length() - SUFFIX.length());
-            add(all, name, IamFiles.text(files, file));
+            add(all, name, new TreeStorage(files).text(file));
         }
         Optional<Entry> inline = files.find(INLINE);
-        if (inline.isPresent()) addInline(all, IamFiles.text(files, inline.get()));
+        if (inline.isPresent()) addInline(all, new TreeStorage(files).text(inline.get()));
         return new StoredIam(all.build(), roles, users, roleDetails);
     }
 
@@ -137,16 +136,15 @@ record IdentityRecords(FileTree files) {
 
     private List<Entry> files(EntryPath directory) throws IOException {
         List<Entry> found = new ArrayList<>();
-        files.list(directory, NameRange.ALL, entry -> {
+        new TreeStorage(files).list(directory, entry -> {
             if (entry.getName().endsWith(SUFFIX)) found.add(entry);
-            return true;
         });
         return found;
     }
 
     private void merge(EntryPath directory, Entry file, Message.Builder record) throws IOException {
         try {
-            JsonFormat.parser().ignoringUnknownFields().merge(IamFiles.text(files, file), record);
+            JsonFormat.parser().ignoringUnknownFields().merge(new TreeStorage(files).text(file), record);
         } catch (InvalidProtocolBufferException e) {
             record.clear();
             LOG.error("ignoring invalid file {}: {}", directory.child(file.getName()), e.getMessage());

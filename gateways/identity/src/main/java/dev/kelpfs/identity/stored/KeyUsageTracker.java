@@ -76,7 +76,8 @@ public final class KeyUsageTracker {
         List<Entry> gatewayFiles = new ArrayList<>();
         files.list(DIRECTORY, NameRange.ALL, gatewayFiles::add);
         for (Entry file : gatewayFiles) {
-            Long stored = read(IamFiles.text(files, file)).getSecondsMap().get(accessKeyId);
+            Long stored =
+                    read(new TreeStorage(files).text(file)).getSecondsMap().get(accessKeyId);
             if (stored != null) found.add(stored);
         }
         return found.stream().max(Long::compare).map(Instant::ofEpochSecond);
@@ -131,7 +132,7 @@ public final class KeyUsageTracker {
         if (hasReadOwn) return;
         Optional<Entry> old = files.find(path);
         if (old.isPresent()) {
-            read(IamFiles.text(files, old.get()))
+            read(new TreeStorage(files).text(old.get()))
                     .getSecondsMap()
                     .forEach((key, time) -> uses.merge(key, time, Math::max));
         }

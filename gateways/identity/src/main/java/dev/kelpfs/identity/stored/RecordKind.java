@@ -7,6 +7,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
 import dev.kelpfs.wire.iam.Policy;
+import dev.kelpfs.wire.iam.ServiceAccount;
 import dev.kelpfs.wire.kelp.IamProvider;
 import dev.kelpfs.wire.kelp.IamRole;
 import java.io.IOException;
@@ -22,6 +23,8 @@ import java.util.function.Supplier;
 public final class RecordKind<M extends Message> {
     public static final RecordKind<Identity> USERS = of("user", "identities", Identity::newBuilder);
     public static final RecordKind<Group> GROUPS = of("group", "groups", Group::newBuilder);
+    public static final RecordKind<ServiceAccount> SERVICE_ACCOUNTS =
+            of("service account", "service_accounts", ServiceAccount::newBuilder);
     public static final RecordKind<IamRole> ROLES = of("role", "roles", IamRole::newBuilder);
     public static final RecordKind<IamProvider> PROVIDERS =
             of("oidc-provider", "oidc-providers", IamProvider::newBuilder);
@@ -81,7 +84,7 @@ public final class RecordKind<M extends Message> {
         return label;
     }
 
-    EntryPath directory() {
+    public EntryPath directory() {
         return directory;
     }
 

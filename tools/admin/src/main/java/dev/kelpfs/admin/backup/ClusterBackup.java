@@ -31,7 +31,7 @@ public final class ClusterBackup {
 
     private final SavedCluster saved;
     private final FilerClient filer;
-    private final ClusterVolumes servers;
+    private final MasterRpc masters;
     private final ShardBackup shards;
     private final Reporter reporter;
     private long copiedBytes;
@@ -45,7 +45,7 @@ public final class ClusterBackup {
             SavedCluster saved, FilerClient filer, MasterRpc masters, ShardBackup shards, Reporter reporter) {
         this.saved = saved;
         this.filer = filer;
-        this.servers = new ClusterVolumes(masters);
+        this.masters = masters;
         this.shards = shards;
         this.reporter = reporter;
     }
@@ -58,7 +58,7 @@ public final class ClusterBackup {
     public record Report(long entries, int volumes, long copiedBytes, boolean isComplete) {}
 
     public Report run() throws IOException {
-        String cluster = servers.clusterId();
+        String cluster = masters.clusterId();
         saved.claim(cluster);
         Summary entries = saveMetadata();
         if (entries.volumes().isEmpty() && saved.metadata().hasFiles()) {
@@ -66,7 +66,7 @@ public final class ClusterBackup {
                     + " nothing was saved. If the filer lost its metadata, restore names.meta.gz with fs.meta.load"
                     + " in weed shell. If all files were deleted on purpose, use another directory");
         }
-        ClusterView topology = servers.topology();
+        ClusterView topology = masters.cluster();
         Set<Long> present = Stream.concat(topology.plain().keySet().stream(), topology.ecVolumes().keySet().stream())
                 .map(VolumeId::value)
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -113,7 +113,7 @@ public final class ClusterBackup {
                 .collect(Collectors.toSet());
         absent.removeAll(referenced);
         try {
-            for (long id : servers.deleted(absent)) saved.volumes().delete(id(id));
+            for (long id : masters.deleted(absent)) saved.volumes().delete(id(id));
         } catch (IOException e) {
             reporter.warning("keeping backups of deleted volumes until the next run: " + e.getMessage());
         }
@@ -135,7 +135,7 @@ public final class ClusterBackup {
         try (ProgressMeter display =
                 reporter.progress("saving volumes", "volumes").withTotal(volumes.size(), 0)) {
             for (int attempt = 1; attempt <= MAX_ATTEMPTS && !remaining.isEmpty(); attempt++) {
-                ClusterView topology = servers.topology();
+                ClusterView topology = masters.cluster();
                 remaining.removeIf(id -> {
                     VolumeShards erasureCoded = topology.ecVolumes().get(id(id));
                     boolean isSaved = savePlain(id, topology.replicas(id(id)), display)

@@ -3,7 +3,7 @@ package dev.kelpfs.admin.backup;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.Reporter;
-import dev.kelpfs.admin.backup.ClusterVolumes.TargetDisk;
+import dev.kelpfs.admin.backup.VolumeUpload.TargetDisk;
 import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.chunks.ChunkManifests;
@@ -43,7 +43,7 @@ public final class ClusterRestore {
 
     private final SavedCluster saved;
     private final FilerClient filer;
-    private final ClusterVolumes servers;
+    private final MasterRpc masters;
     private final VolumeUpload upload;
     private final Ticker ticker;
     private final Reporter reporter;
@@ -55,7 +55,7 @@ public final class ClusterRestore {
             SavedCluster saved, FilerClient filer, MasterRpc masters, StoreEnvironment environment, Reporter reporter) {
         this.saved = saved;
         this.filer = filer;
-        this.servers = new ClusterVolumes(masters);
+        this.masters = masters;
         this.upload = new VolumeUpload(environment.disk(), masters.servers().channels());
         this.ticker = environment.ticker();
         this.reporter = reporter;
@@ -69,7 +69,7 @@ public final class ClusterRestore {
      *     volumes are restored
      */
     public boolean run(boolean skipsLost) throws IOException {
-        ClusterView topology = servers.topology();
+        ClusterView topology = masters.cluster();
         ByteString backup = saved.metadata().digest();
         Optional<RestoreProgress> checkpoint = RestoreProgress.load(filer);
         if (checkpoint.isPresent() && !checkpoint.get().backup().equals(backup)) {
@@ -95,7 +95,7 @@ public final class ClusterRestore {
         if (checkpoint.isPresent()) reporter.warning("resuming a partial restore of this backup");
         // Refresh the topology, because reading the metadata can take a while: the cluster may now be in use, or more
         // volumes from an earlier run may have registered.
-        ClusterView now = servers.topology();
+        ClusterView now = masters.cluster();
         if (checkpoint.isEmpty()) {
             requireEmpty(now);
             RestoreProgress.store(filer, backup, 0);
@@ -109,7 +109,7 @@ public final class ClusterRestore {
         reporter.message("restored " + restored + " entries and " + volumes + " volumes"
                 + (lost > 0 ? ", skipped " + lost + " files without data" : ""));
         if (lost > 0 && !skipsLost) return false;
-        saved.assign(servers.clusterId());
+        saved.assign(masters.clusterId());
         RestoreProgress.clear(filer);
         return true;
     }
@@ -160,7 +160,7 @@ public final class ClusterRestore {
             if (replicas.isEmpty()) missing.add(volume);
             else requireSent(volume.name().id(), replicas.getFirst().address());
         }
-        List<TargetDisk> targets = ClusterVolumes.targetDisks(topology, missing.size());
+        List<TargetDisk> targets = VolumeUpload.targetDisks(topology, missing.size());
         long bytes = 0;
         for (VolumeFiles volume : missing) bytes += upload.bytes(volume);
         try (ProgressMeter progress =
@@ -234,7 +234,7 @@ public final class ClusterRestore {
         List<VolumeId> expected =
                 volumes.stream().map(files -> files.name().id()).toList();
         long start = ticker.nanos();
-        while (!servers.topology().plain().keySet().containsAll(expected)) {
+        while (!masters.cluster().plain().keySet().containsAll(expected)) {
             if (ticker.since(start).compareTo(REGISTRATION_TIMEOUT) > 0) {
                 throw new IOException("timed out after " + REGISTRATION_TIMEOUT.toMinutes()
                         + " minutes waiting for the restored volumes to register with the master");

@@ -1,5 +1,6 @@
 package dev.kelpfs.admin.backup;
 
+import dev.kelpfs.admin.files.PastChanges;
 import dev.kelpfs.filerclient.FilerClient;
 import java.io.IOException;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package dev.kelpfs.admin.backup;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.PastChanges;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;

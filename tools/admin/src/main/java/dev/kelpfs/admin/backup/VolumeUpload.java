@@ -1,10 +1,11 @@
 package dev.kelpfs.admin.backup;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.admin.backup.ClusterVolumes.TargetDisk;
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
+import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.storage.files.VolumeFiles;
@@ -20,6 +21,8 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -181,5 +184,34 @@ final class VolumeUpload {
             response.completeExceptionally(new IOException("the server ended the call without a response"));
             changes.release();
         }
+    }
+
+    /** The target disk for a volume. */
+    record TargetDisk(ServerAddress server, String diskType) {}
+
+    /**
+     * Spreads volumes across the disks with the most free slots.
+     *
+     * @throws IOException if there are not enough slots
+     */
+    static List<TargetDisk> targetDisks(ClusterView topology, int volumes) throws IOException {
+        Map<TargetDisk, Long> free = new LinkedHashMap<>();
+        topology.servers()
+                .forEach(server -> server.slots()
+                        .forEach((type, slots) ->
+                                free.put(new TargetDisk(server.address(), type.readable()), slots.free())));
+        List<TargetDisk> targetDisks = new ArrayList<>();
+        while (targetDisks.size() < volumes) {
+            TargetDisk best = free.entrySet().stream()
+                    .max(Map.Entry.comparingByValue())
+                    .filter(disk -> disk.getValue() > 0)
+                    .map(Map.Entry::getKey)
+                    .orElseThrow(
+                            () -> new IOException("the backup has " + volumes + " volumes, but the servers have only "
+                                    + targetDisks.size() + " free slots; start another volume server, or raise -max"));
+            free.merge(best, -1L, Long::sum);
+            targetDisks.add(best);
+        }
+        return targetDisks;
     }
 }

@@ -2,33 +2,42 @@ package dev.kelpfs.admin.client;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.ec.ReportedRatios;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.rpc.SeaweedErrors;
 import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
 import dev.kelpfs.wire.kelp.ClusterHealth;
 import dev.kelpfs.wire.kelp.ForgetServerRequest;
 import dev.kelpfs.wire.kelp.HealthRequest;
 import dev.kelpfs.wire.kelp.KnownNames;
 import dev.kelpfs.wire.kelp.MastersGrpc;
+import dev.kelpfs.wire.kelp.WatchLeaderRequest;
 import dev.kelpfs.wire.master.CollectionListRequest;
 import dev.kelpfs.wire.master.GetMasterConfigurationRequest;
 import dev.kelpfs.wire.master.GetMasterConfigurationResponse;
+import dev.kelpfs.wire.master.LookupVolumeRequest;
+import dev.kelpfs.wire.master.LookupVolumeResponse;
 import dev.kelpfs.wire.master.RaftLeadershipTransferRequest;
 import dev.kelpfs.wire.master.RaftLeadershipTransferResponse;
 import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import dev.kelpfs.wire.master.TopologyInfo;
 import dev.kelpfs.wire.master.VolumeListRequest;
 import dev.kelpfs.wire.master.VolumeListResponse;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -349,5 +358,72 @@ public final class MasterRpc {
         RaftLeadershipTransferResponse done =
                 callLeader("leadership transfer", CHANGE_TIMEOUT, stub -> stub.raftLeadershipTransfer(request));
         return "leadership transferred from " + done.getPreviousLeader() + " to " + done.getNewLeader();
+    }
+
+    /**
+     * Looks up the servers of a volume.
+     *
+     * @param collection the collection that the volume must belong to; empty for any
+     * @throws ServerCallException also if no connected server has the volume, with the code {@code NOT_FOUND}
+     */
+    public List<ServerAddress> locate(VolumeId volume, String collection) throws ServerCallException {
+        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
+                .addVolumeOrFileIds(volume.toString())
+                .setCollection(collection)
+                .build();
+        List<LookupVolumeResponse.VolumeIdLocation> found = lookUp(request);
+        List<ServerAddress> servers = found.stream()
+                .flatMap(entry -> entry.getLocationsList().stream())
+                .map(location -> ServerAddress.parse(location.getUrl(), location.getGrpcPort()))
+                .toList();
+        if (!servers.isEmpty()) return servers;
+        String reason = found.isEmpty() || found.getFirst().getError().isEmpty()
+                ? "no server has it"
+                : found.getFirst().getError();
+        throw new ServerCallException("volume " + volume + " was not found: " + reason, Status.Code.NOT_FOUND, null);
+    }
+
+    /**
+     * Returns those of the volumes that no longer exist. With SeaweedFS masters, the result also includes volumes whose
+     * servers are all down.
+     */
+    public Set<Long> deleted(Collection<Long> volumes) throws ServerCallException {
+        if (volumes.isEmpty()) return Set.of();
+        return lookUp(LookupVolumeRequest.newBuilder()
+                        .addAllVolumeOrFileIds(
+                                volumes.stream().map(String::valueOf).toList())
+                        .build())
+                .stream()
+                .filter(found -> SeaweedErrors.isUnknownVolume(found.getError()))
+                .map(found -> Long.valueOf(found.getVolumeOrFileId()))
+                .collect(Collectors.toSet());
+    }
+
+    private List<LookupVolumeResponse.VolumeIdLocation> lookUp(LookupVolumeRequest request) throws ServerCallException {
+        return callLeader("volume lookup", SHORT_TIMEOUT, stub -> stub.lookupVolume(request))
+                .getVolumeIdLocationsList();
+    }
+
+    /**
+     * Returns the id assigned when the cluster was created, or an empty string for SeaweedFS masters, which do not
+     * report one.
+     */
+    public String clusterId() throws ServerCallException {
+        Context.CancellableContext call = Context.current().withCancellation();
+        Context before = call.attach();
+        try {
+            return callExtension(
+                            "cluster id request",
+                            leader(),
+                            SHORT_TIMEOUT,
+                            stub -> stub.watchLeader(WatchLeaderRequest.getDefaultInstance())
+                                    .next())
+                    .getClusterId();
+        } catch (ServerCallException e) {
+            if (e.isUnsupported()) return "";
+            throw e;
+        } finally {
+            call.detachAndCancel(before, null);
+        }
     }
 }

@@ -1,36 +1,32 @@
 package dev.kelpfs.admin.iam;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.filerclient.EntryEdits;
-import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.identity.AccountName;
-import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
+import dev.kelpfs.identity.protocol.IamError;
+import dev.kelpfs.identity.protocol.IamException;
+import dev.kelpfs.identity.stored.IamFiles;
+import dev.kelpfs.identity.stored.InlinePolicies;
+import dev.kelpfs.identity.stored.RecordKind;
+import dev.kelpfs.identity.stored.StoredRecord;
+import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
+import dev.kelpfs.wire.iam.ServiceAccount;
+import dev.kelpfs.wire.kelp.IamDetails;
 import java.io.IOException;
-import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A transaction on the IAM records, and the only way for a command to write them. It locks all of {@code /etc/iam}, so
- * checks across records, such as the uniqueness of access keys, still hold at the commit. Listings do not include the
- * transaction's own changes. Not thread-safe.
- */
+/** A transaction on the IAM records. Listings do not include its own changes. Not thread-safe. */
 public final class IdentityChanges extends IdentityFiles {
-    private static final int FILE_MODE = 0600;
+    private final IamFiles.Transaction transaction;
 
-    private final EntryEdits.Entries entries;
-    private final InstantSource clock;
-
-    private IdentityChanges(FilerClient filer, EntryEdits.Entries entries, InstantSource clock) {
-        super(filer);
-        this.entries = entries;
-        this.clock = clock;
+    private IdentityChanges(IamFiles files, IamFiles.Transaction transaction) {
+        super(files);
+        this.transaction = transaction;
     }
 
     /** The body of a transaction. It may run more than once, so it must not print. */
@@ -53,39 +49,39 @@ public final class IdentityChanges extends IdentityFiles {
     }
 
     public static <T> T compute(Admin admin, Computation<T> step) throws CommandException, IOException {
-        FilerClient filer = admin.filer().client();
-        return new EntryEdits(filer)
-                .apply(ROOT, entries -> step.run(new IdentityChanges(filer, entries, admin.clock())));
+        IamFiles files = of(admin).files;
+        try {
+            return files.change(transaction -> {
+                try {
+                    return step.run(new IdentityChanges(files, transaction));
+                } catch (CommandException e) {
+                    throw IamError.INVALID_INPUT.failure(String.valueOf(e.getMessage()));
+                }
+            });
+        } catch (IamException e) {
+            throw new CommandException(e.reason());
+        }
     }
 
     @Override
-    Optional<Entry> find(String path) throws IOException {
-        return entries.find(path);
+    <M extends Message> Optional<StoredRecord<M>> stored(RecordKind<M> kind, String name) throws IOException {
+        return transaction.find(kind, name);
     }
 
-    public void write(String kind, String name, Message record) throws CommandException, IOException {
+    /** Creates a record. As in the IAM API, names are unique regardless of case. */
+    public <M extends Message> void create(RecordKind<M> kind, String name, M record)
+            throws CommandException, IOException {
+        transaction.requireNew(kind, checked(name));
+        write(kind, name, record);
+    }
+
+    /** Creates or replaces a record, keeping the details that only the IAM API sets, such as the id. */
+    public <M extends Message> void write(RecordKind<M> kind, String name, M record)
+            throws CommandException, IOException {
         if (record instanceof Identity user) checkAccountIdAvailable(name, user);
-        write(kind, name, JsonFormat.printer().preservingProtoFieldNames().print(record));
-    }
-
-    public void write(String kind, String name, String text) throws CommandException, IOException {
-        long now = clock.instant().getEpochSecond();
-        ByteString content = ByteString.copyFromUtf8(text);
-        // Preserve the attributes that only the IAM API sets, such as the id.
-        Optional<Entry> old = find(path(kind, name));
-        long created = old.map(entry -> entry.getAttributes().getCrtime()).orElse(now);
-        entries.put(
-                path(kind, name),
-                Entry.newBuilder()
-                        .setContent(content)
-                        .putAllExtended(old.map(Entry::getExtendedMap).orElse(Map.of()))
-                        .setAttributes(FuseAttributes.newBuilder()
-                                .setMtime(now)
-                                .setCrtime(created)
-                                .setFileMode(FILE_MODE)
-                                .setMime("application/json")
-                                .setFileSize(content.size()))
-                        .build());
+        IamDetails details =
+                stored(kind, checked(name)).map(StoredRecord::details).orElse(IamDetails.getDefaultInstance());
+        transaction.put(kind, new StoredRecord<>(name, record, details));
     }
 
     /**
@@ -96,19 +92,45 @@ public final class IdentityChanges extends IdentityFiles {
         String account =
                 user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
         if (!AccountName.isNumber(account) || !AccountName.of(name).account().isEmpty()) return;
-        if (text(USERS, new AccountName(account, AccountName.ROOT).stored()).isEmpty()) return;
+        if (find(RecordKind.USERS, new AccountName(account, AccountName.ROOT).stored())
+                .isEmpty()) return;
         throw new CommandException("account " + account
                 + " has a root user, which manages its users; choose a different name or account ID");
     }
 
     /**
-     * Deletes a record.
+     * Deletes a record with everything that refers to it by name, which a future record of that name would otherwise
+     * inherit: inline policies, and a user's service accounts and group memberships.
      *
      * @throws CommandException if the record does not exist
      */
-    public void delete(String kind, String name) throws CommandException, IOException {
-        if (find(path(kind, name)).isEmpty())
-            throw new CommandException(name + " not found in " + kind.replace('_', ' '));
-        entries.delete(path(kind, name));
+    public void delete(RecordKind<?> kind, String name) throws CommandException, IOException {
+        if (!names(kind).contains(name))
+            throw new CommandException(
+                    name + " not found in " + kind.directory().name().replace('_', ' '));
+        transaction.delete(kind, name);
+        if (kind == RecordKind.GROUPS) deleteInline(InlinePolicies.OF_GROUPS, name);
+        if (kind != RecordKind.USERS) return;
+        deleteInline(InlinePolicies.OF_USERS, name);
+        for (Map.Entry<String, ServiceAccount> account :
+                all(RecordKind.SERVICE_ACCOUNTS).entrySet()) {
+            if (account.getValue().getParentUser().equals(name))
+                transaction.delete(RecordKind.SERVICE_ACCOUNTS, account.getKey());
+        }
+        for (Map.Entry<String, Group> group : all(RecordKind.GROUPS).entrySet()) {
+            List<String> members = new ArrayList<>(group.getValue().getMembersList());
+            if (members.removeIf(name::equals))
+                write(
+                        RecordKind.GROUPS,
+                        group.getKey(),
+                        group.getValue().toBuilder()
+                                .clearMembers()
+                                .addAllMembers(members)
+                                .build());
+        }
+    }
+
+    private void deleteInline(InlinePolicies policies, String holder) throws IOException {
+        if (!policies.of(transaction, holder).isEmpty()) policies.put(transaction, holder, Map.of());
     }
 }

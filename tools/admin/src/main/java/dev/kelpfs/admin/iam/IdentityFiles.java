@@ -1,96 +1,84 @@
 package dev.kelpfs.admin.iam;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.Reporter;
-import dev.kelpfs.admin.files.EntryWalk;
-import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.identity.AccountName;
-import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.identity.stored.IamAccount;
+import dev.kelpfs.identity.stored.IamFiles;
+import dev.kelpfs.identity.stored.RecordKind;
+import dev.kelpfs.identity.stored.StoredRecord;
 import dev.kelpfs.wire.iam.Identity;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads the IAM records under a filer's {@code /etc/iam}, stored as one JSON file per record. Gateways
- * reload the records when they change.
+ * Reads the IAM records of all accounts by their stored names, through the same {@link IamFiles} as the IAM API and the
+ * console. Thread-safe.
  *
  * <p>Source: docs/protocol/s3.md, Identities.
  */
 public sealed class IdentityFiles permits IdentityChanges {
-    static final String ROOT = "/etc/iam";
-    public static final String USERS = "identities";
-    public static final String POLICIES = "policies";
-    public static final String GROUPS = "groups";
-    public static final String SERVICE_ACCOUNTS = "service_accounts";
-    private static final String SUFFIX = ".json";
+    final IamFiles files;
 
-    private final FilerClient filer;
-
-    public IdentityFiles(FilerClient filer) {
-        this.filer = filer;
+    IdentityFiles(IamFiles files) {
+        this.files = files;
     }
 
-    private static String directory(String kind) {
-        return ROOT + "/" + kind;
+    public static IdentityFiles of(Admin admin) throws ServerCallException {
+        return new IdentityFiles(
+                new IamFiles(new FilerStorage(admin.filer().client()), admin.clock(), IamAccount.DEFAULT));
     }
 
     /** Returns the sorted names of all records of one kind. */
-    public List<String> names(String kind) throws IOException {
-        List<String> names = new ArrayList<>();
-        new EntryWalk(filer).children(directory(kind), "", (_, entry) -> {
-            String name = entry.getName();
-            if (name.endsWith(SUFFIX)) names.add(name.substring(0, name.length() - SUFFIX.length()));
-        });
-        return names;
+    public List<String> names(RecordKind<?> kind) throws IOException {
+        return files.storedNames(kind);
     }
 
-    public Optional<String> text(String kind, String name) throws CommandException, IOException {
-        Optional<Entry> file = find(path(kind, name));
-        if (file.isEmpty()) return Optional.empty();
-        try (InputStream in = filer.data().open(file.get())) {
-            return Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        }
+    /** Returns all records of one kind, by name. */
+    public <M extends Message> Map<String, M> all(RecordKind<M> kind) throws IOException {
+        Map<String, M> records = new LinkedHashMap<>();
+        for (String name : names(kind)) stored(kind, name).ifPresent(found -> records.put(name, found.record()));
+        return records;
     }
 
     /**
-     * Reads a record into the builder.
+     * Returns a record, or empty if it does not exist.
      *
-     * @return false if the record does not exist
+     * @throws CommandException if the name is invalid
      */
-    public boolean read(String kind, String name, Message.Builder record) throws CommandException, IOException {
-        Optional<String> text = text(kind, name);
-        if (text.isEmpty()) return false;
-        try {
-            JsonFormat.parser().ignoringUnknownFields().merge(text.get(), record);
-            return true;
-        } catch (InvalidProtocolBufferException e) {
-            throw new CommandException(directory(kind) + "/" + name + SUFFIX + " is invalid: " + e.getMessage());
+    public <M extends Message> Optional<M> find(RecordKind<M> kind, String name) throws CommandException, IOException {
+        return stored(kind, checked(name)).map(StoredRecord::record);
+    }
+
+    /** Like {@link #find}, but the record must exist. */
+    public <M extends Message> M require(RecordKind<M> kind, String name) throws CommandException, IOException {
+        return find(kind, name)
+                .orElseThrow(() -> new CommandException(kind.label() + " " + name + " not found"
+                        + (kind == RecordKind.USERS ? "; run s3.user.list to see the available users" : "")));
+    }
+
+    <M extends Message> Optional<StoredRecord<M>> stored(RecordKind<M> kind, String name) throws IOException {
+        return files.find(kind, name);
+    }
+
+    /**
+     * Rejects an access key that belongs to another user.
+     *
+     * @param owner the one user who may already have the key
+     */
+    public void requireUnusedKey(String key, String owner) throws CommandException, IOException {
+        for (Map.Entry<String, Identity> user : all(RecordKind.USERS).entrySet()) {
+            boolean hasKey = user.getValue().getCredentialsList().stream()
+                    .anyMatch(credential -> credential.getAccessKey().equals(key));
+            if (hasKey && !user.getKey().equals(owner))
+                throw new CommandException("access key " + key + " already belongs to " + user.getKey());
         }
-    }
-
-    Optional<Entry> find(String path) throws IOException {
-        return filer.find(path);
-    }
-
-    static String path(String kind, String name) throws CommandException {
-        return directory(kind) + "/" + checked(name) + SUFFIX;
-    }
-
-    private static String checked(String name) throws CommandException {
-        // Names in non-default accounts are prefixed with the account ID; validate only the unprefixed name.
-        String localName = AccountName.of(name).name();
-        if (localName.equals(AccountName.ROOT)
-                || (localName.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !localName.startsWith("."))) return name;
-        throw new CommandException(
-                "names must be 1 to 128 letters, digits or _+=,.@- characters and must not start with a dot, got \""
-                        + name + "\"");
     }
 
     /**
@@ -98,10 +86,22 @@ public sealed class IdentityFiles permits IdentityChanges {
      * configuration, this is the user name.
      */
     public String account(String name, Reporter reporter) throws CommandException, IOException {
-        Identity.Builder user = Identity.newBuilder();
-        if (!read(USERS, name, user))
+        Optional<Identity> user = find(RecordKind.USERS, name);
+        if (user.isEmpty())
             reporter.warning("user " + name
                     + " not found in the filer; assuming it is defined in the gateways' static configuration");
-        return user.getAccount().getId().isEmpty() ? name : user.getAccount().getId();
+        return user.map(found -> found.getAccount().getId())
+                .filter(id -> !id.isEmpty())
+                .orElse(name);
+    }
+
+    static String checked(String name) throws CommandException {
+        // Names in non-default accounts are prefixed with the account ID; validate only the unprefixed name.
+        String localName = AccountName.of(name).name();
+        if (localName.equals(AccountName.ROOT)
+                || (localName.matches("[A-Za-z0-9_+=,.@-]{1,128}") && !localName.startsWith("."))) return name;
+        throw new CommandException(
+                "names must be 1 to 128 letters, digits or _+=,.@- characters and must not start with a dot, got \""
+                        + name + "\"");
     }
 }

@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.offline;
 
+import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.tool.ClusterFlags;
@@ -13,30 +14,21 @@ import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.volume.copy.VolumeBackup;
-import dev.kelpfs.wire.master.Location;
-import dev.kelpfs.wire.master.LookupVolumeRequest;
-import dev.kelpfs.wire.master.LookupVolumeResponse;
-import dev.kelpfs.wire.master.SeaweedGrpc;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The {@code weed backup} command, which copies one volume to a local directory. Source: docs/protocol/command-line.md,
  * Commands.
  */
 public final class BackupCommand {
-    private static final int LOOKUP_SECONDS = 10;
 
     public static final Command COMMAND = Command.named(
                     "backup", "back up a volume to a local directory, or update an existing backup")
@@ -77,8 +69,10 @@ public final class BackupCommand {
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, cluster.tls());
                 VolumeBackup backup = VolumeBackup.open(directory, environment, channels)) {
+            MasterRpc masters =
+                    new MasterRpc(cluster.masters(), channels, environment.ticker(), MasterRpc.SHORT_TIMEOUT);
             IOException last = null;
-            for (ServerAddress holder : locate(cluster.masters(), id, collection, channels)) {
+            for (ServerAddress holder : masters.locate(id, collection)) {
                 try {
                     invocation.context().out().println(report(update(invocation, backup, id, holder), format));
                     return true;
@@ -97,36 +91,6 @@ public final class BackupCommand {
             return backup.update(
                     id, holder, (bytes, total) -> progress.withTotal(0, total).setBytesDone(bytes));
         }
-    }
-
-    /** Returns the servers that hold the volume, according to the first master that knows it. */
-    private static List<ServerAddress> locate(
-            List<ServerAddress> masters, VolumeId id, String collection, RpcChannels channels) throws IOException {
-        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
-                .addVolumeOrFileIds(id.toString())
-                .setCollection(collection)
-                .build();
-        String problem = "";
-        for (ServerAddress master : masters) {
-            try {
-                LookupVolumeResponse.VolumeIdLocation found = SeaweedGrpc.newBlockingStub(channels.to(master))
-                        .withDeadlineAfter(LOOKUP_SECONDS, TimeUnit.SECONDS)
-                        .lookupVolume(request)
-                        .getVolumeIdLocations(0);
-                if (found.getLocationsCount() > 0)
-                    return found.getLocationsList().stream()
-                            .map(BackupCommand::address)
-                            .toList();
-                problem = found.getError().isEmpty() ? "no server has it" : found.getError();
-            } catch (StatusRuntimeException e) {
-                problem = master + " did not respond: " + GrpcStatusText.of(e.getStatus());
-            }
-        }
-        throw new IOException("volume " + id + " was not found: " + problem);
-    }
-
-    private static ServerAddress address(Location location) {
-        return ServerAddress.parse(location.getUrl(), location.getGrpcPort());
     }
 
     private static String report(VolumeBackup.Result result, OutputFormat format) {

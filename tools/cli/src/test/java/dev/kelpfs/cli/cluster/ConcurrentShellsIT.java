@@ -2,10 +2,23 @@ package dev.kelpfs.cli.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import dev.kelpfs.admin.files.FileRewrites;
 import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
+import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.FilerClientOptions;
+import dev.kelpfs.filesystem.LocalFileTree;
+import dev.kelpfs.identity.stored.IamFiles;
+import dev.kelpfs.identity.stored.InlinePolicies;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.UpdateEntryRequest;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -138,5 +151,49 @@ class ConcurrentShellsIT {
                     .hasSize(CHANGES);
             assertThat(runOk("remote.mount")).contains(each("/m%02d "));
         }
+    }
+
+    @Test
+    void keepsAttributesThatChangeWhileDataIsMoved() throws Exception {
+        try (FilerClient filer = FilerClient.connect(FilerClientOptions.of(cluster.filer()))) {
+            filer.data().store("/moving/file", new ByteArrayInputStream(new byte[1 << 20]), Entry.getDefaultInstance());
+            Entry listed = filer.find("/moving/file").orElseThrow();
+            Entry tagged = listed.toBuilder()
+                    .putExtended("tag", ByteString.copyFromUtf8("new"))
+                    .build();
+            filer.update(UpdateEntryRequest.newBuilder()
+                    .setDirectory("/moving")
+                    .setEntry(tagged)
+                    .build());
+
+            assertThat(FileRewrites.apply(
+                            filer,
+                            List.of(),
+                            "/moving",
+                            listed,
+                            current -> Optional.of(
+                                    current.toBuilder().clearChunks().build())))
+                    .isTrue();
+            assertThat(filer.find("/moving/file").orElseThrow().getExtendedMap())
+                    .containsKey("tag");
+            assertThat(FileRewrites.apply(filer, List.of(), "/moving", listed, Optional::of))
+                    .as("the data has changed")
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void followsTheRulesOfTheIamApi() throws Exception {
+        runOk("s3.user.create -name=leaver");
+        IamFiles files = new IamFiles(new LocalFileTree(cluster.files()), InstantSource.system());
+        files.change(transaction -> {
+            InlinePolicies.OF_USERS.put(transaction, "leaver", Map.of("all", "{\"Statement\": []}"));
+            return true;
+        });
+        assertThat(cluster.shell("s3.user.create -name=Leaver").err()).contains("user leaver already exists");
+
+        runOk("s3.user.delete -name=leaver; s3.user.create -name=leaver");
+        Map<String, String> inherited = files.change(transaction -> InlinePolicies.OF_USERS.of(transaction, "leaver"));
+        assertThat(inherited).isEmpty();
     }
 }

@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.function.UnaryOperator.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.admin.health.Problem.Check;
 import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
 import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.disk.faulty.DegradingDisk;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.filer.cluster.ClusterBuilder;
 import dev.kelpfs.filer.cluster.Member;
+import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.filer.cluster.StartContext;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.testkit.Await;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Degrades the disks of filers. Source: docs/disk-faults.md, Masters and filers. */
+/** Degrades the disks of filers and masters. Source: docs/disk-faults.md, Masters and filers. */
 @ExtendWith(TestDirectories.class)
 class MetadataDiskFaultsIT {
     private static final Map<DiskFault.Kind, String> REMEDIES = Map.of(
@@ -50,6 +52,13 @@ class MetadataDiskFaultsIT {
     void stop() throws IOException {
         disks.values().forEach(DegradingDisk::repair);
         cluster.close();
+    }
+
+    @Test
+    void stalledMasterDiskIsUnhealthy() throws Exception {
+        Member master = withDegradingDisk(ClusterBuilder.master(directory.resolve("other master"), identity()));
+        disks.get(master).degrade(DiskFault.Kind.STALLED);
+        HealthViews.assertAllReport(master.address(), cluster.channels(), cluster.environment(), Check.MASTERS);
     }
 
     @Test
@@ -81,8 +90,12 @@ class MetadataDiskFaultsIT {
     }
 
     private Member filer(String name) throws IOException {
+        return withDegradingDisk(ClusterBuilder.filer(directory.resolve(name + "/filer"), identity()));
+    }
+
+    private Member withDegradingDisk(ServerFactory factory) throws IOException {
         DegradingDisk disk = new DegradingDisk(RealDisk.create());
-        Member filer = cluster.add(context -> {
+        Member server = cluster.add(context -> {
             ServerEnvironment usual = context.environment();
             ServerEnvironment changed = new ServerEnvironment(
                     usual.clock(),
@@ -93,11 +106,10 @@ class MetadataDiskFaultsIT {
                     usual.rpc(),
                     usual.metrics(),
                     usual.fatal());
-            return ClusterBuilder.filer(directory.resolve(name + "/filer"), identity())
-                    .start(new StartContext(context.cluster(), context.member(), changed, Optional.empty()));
+            return factory.start(new StartContext(context.cluster(), context.member(), changed, Optional.empty()));
         });
-        disks.put(filer, disk);
-        return filer;
+        disks.put(server, disk);
+        return server;
     }
 
     private void degrade(Member filer, DiskFault.Kind kind) throws InterruptedException {

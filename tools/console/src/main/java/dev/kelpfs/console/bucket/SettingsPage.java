@@ -278,7 +278,7 @@ public final class SettingsPage {
                 bucket,
                 Buckets.ownedBy(
                         owner,
-                        new IdentityFiles(buckets.filer())
+                        IdentityFiles.of(admin)
                                 .account(owner, warning -> notice.append("; ").append(warning)))));
         return context.done(notice + ".", link(bucket));
     }

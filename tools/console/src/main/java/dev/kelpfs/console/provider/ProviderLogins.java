@@ -3,7 +3,6 @@ package dev.kelpfs.console.provider;
 import dev.kelpfs.console.login.LoginGrant;
 import dev.kelpfs.console.login.LoginRenewal;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.user.Iam;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.Role;
@@ -11,6 +10,7 @@ import dev.kelpfs.identity.action.Call;
 import dev.kelpfs.identity.action.IamApi;
 import dev.kelpfs.identity.protocol.CallParameters;
 import dev.kelpfs.identity.protocol.IamException;
+import dev.kelpfs.identity.protocol.ResponseDocument;
 import dev.kelpfs.identity.protocol.Service;
 import dev.kelpfs.identity.provider.AuthorizationCodeFlow;
 import dev.kelpfs.identity.provider.AuthorizationCodeFlow.Login;
@@ -119,14 +119,12 @@ public final class ProviderLogins implements LoginRenewal {
                 role.map(Role::maxSessionSeconds).orElse(provider.role().isEmpty() ? MAX_SESSION_SECONDS : 0));
         if (seconds > 0) form.put("DurationSeconds", Integer.toString(seconds));
         Instant now = clock.instant();
-        Iam.Part session = Iam.parse(iam.respond(
-                new Call(
-                        Service.STS,
-                        ACTION,
-                        new CallParameters(form),
-                        ANONYMOUS,
-                        key -> PageContext.conditionKey(key, PageContext.address(request), now)),
-                "console"));
+        ResponseDocument session = iam.execute(new Call(
+                Service.STS,
+                ACTION,
+                new CallParameters(form),
+                ANONYMOUS,
+                key -> PageContext.conditionKey(key, PageContext.address(request), now)));
         String token = session.text("SessionToken");
         Instant expires = Instant.parse(session.text("Expiration"));
         return new LoginGrant(

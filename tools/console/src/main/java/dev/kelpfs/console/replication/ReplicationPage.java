@@ -1,5 +1,6 @@
 package dev.kelpfs.console.replication;
 
+import com.google.protobuf.ByteString;
 import dev.kelpfs.console.html.Amounts;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -169,23 +171,25 @@ public final class ReplicationPage {
         if (!name.endsWith(ReportFiles.SUFFIX) || files.find(report).isEmpty())
             throw new HttpException(404, "replication job " + name + " not found");
         EntryPath path = DesiredState.path(name);
-        DesiredState before =
-                files.find(path).map(Entry::getContent).map(DesiredState::parse).orElse(DesiredState.DEFAULT);
+
         String job = "replication job " + name.substring(0, name.length() - ReportFiles.SUFFIX.length());
         switch (to) {
             case "pause", "resume" -> {
                 boolean isPaused = to.equals("pause");
                 context.audit(job + (isPaused ? " paused" : " resumed"));
-                store(path, new DesiredState(isPaused, before.retried(), before.skipped()), context.now());
+                store(path, before -> new DesiredState(isPaused, before.retried(), before.skipped()), context.now());
             }
             case "retry" -> {
                 context.audit("failed paths retried for " + job);
-                store(path, new DesiredState(before.isPaused(), context.now(), before.skipped()), context.now());
+                store(
+                        path,
+                        before -> new DesiredState(before.isPaused(), context.now(), before.skipped()),
+                        context.now());
             }
             case "skip" -> {
                 String failed = PageLinks.key(context.required("path"));
                 context.audit("path " + failed + " skipped for " + job);
-                store(path, before.skipping(failed, context.now()), context.now());
+                store(path, before -> before.skipping(failed, context.now()), context.now());
             }
             case "remove" -> {
                 context.audit(job + " removed");
@@ -205,17 +209,25 @@ public final class ReplicationPage {
                 "replication");
     }
 
-    private void store(EntryPath path, DesiredState desired, Instant now) throws IOException {
-        Entry entry = Entry.newBuilder()
-                .setContent(desired.content())
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(FILE_MODE)
-                        .setMtime(now.getEpochSecond())
-                        .setCrtime(now.getEpochSecond())
-                        .setFileSize(desired.content().size()))
-                .build();
+    /** Changes the desired state atomically, since other consoles may change the same job. */
+    private void store(EntryPath path, UnaryOperator<DesiredState> change, Instant now) throws IOException {
         files.change(List.of(path), changes -> {
-            changes.put(path, entry);
+            ByteString content = change.apply(changes.find(path)
+                            .map(Entry::getContent)
+                            .map(DesiredState::parse)
+                            .orElse(DesiredState.DEFAULT))
+                    .content();
+            FuseAttributes.Builder attributes = FuseAttributes.newBuilder()
+                    .setFileMode(FILE_MODE)
+                    .setMtime(now.getEpochSecond())
+                    .setCrtime(now.getEpochSecond())
+                    .setFileSize(content.size());
+            changes.put(
+                    path,
+                    Entry.newBuilder()
+                            .setContent(content)
+                            .setAttributes(attributes)
+                            .build());
             return path;
         });
     }

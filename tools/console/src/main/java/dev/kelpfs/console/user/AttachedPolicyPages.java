@@ -5,9 +5,9 @@ import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -40,14 +40,7 @@ final class AttachedPolicyPages {
         boolean maySee = context.session().mayAnywhere("iam:GetPolicy");
         boolean mayAttach = context.session().mayAnywhere("iam:Attach" + holder.kind() + "Policy");
         boolean mayWrite = context.session().mayAnywhere("iam:Put" + holder.kind() + "Policy");
-        for (Part policy : iam.call(
-                        context,
-                        "ListAttached" + holder.kind() + "Policies",
-                        holder.parameter(),
-                        holder.name(),
-                        "MaxItems",
-                        MAX_ITEMS)
-                .members("AttachedPolicies")) {
+        for (ResponseDocument policy : attached(context, holder)) {
             String arn = policy.text("PolicyArn");
             attached.add(arn);
             rows.add(Html.of(
@@ -60,15 +53,8 @@ final class AttachedPolicyPages {
                     <input type="hidden" name="policy" value="{}"><button>Detach</button></form>
                     """, fields(holder), arn).when(mayAttach)));
         }
-        for (Part policy : iam.call(
-                        context,
-                        "List" + holder.kind() + "Policies",
-                        holder.parameter(),
-                        holder.name(),
-                        "MaxItems",
-                        MAX_ITEMS)
-                .members("PolicyNames")) {
-            String name = policy.element().getTextContent();
+        for (ResponseDocument policy : inline(context, holder)) {
+            String name = policy.text();
             rows.add(Html.of(
                     """
                     <tr><th scope="row">{}<td>Inline<td>{}
@@ -112,7 +98,7 @@ final class AttachedPolicyPages {
     private Html attachForm(PageContext context, PolicyHolder holder, Set<String> attached) throws IOException {
         List<Html> options = new ArrayList<>();
         try {
-            for (Part policy :
+            for (ResponseDocument policy :
                     iam.call(context, "ListPolicies", "MaxItems", MAX_ITEMS).members("Policies")) {
                 if (attached.contains(policy.text("Arn"))) continue;
                 options.add(Html.of("<option value=\"{}\">{}", policy.text("Arn"), policy.text("PolicyName")));
@@ -130,7 +116,7 @@ final class AttachedPolicyPages {
         PolicyHolder holder = PolicyHolder.ofForm(context);
         String policy = context.required("policy");
         context.audit("policy " + policy + " attached to " + holder);
-        iam.call(context, "Attach" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyArn", policy);
+        iam.call(context, holder, "Attach*Policy", "PolicyArn", policy);
         return context.done("Policy attached.", holder.link());
     }
 
@@ -138,19 +124,13 @@ final class AttachedPolicyPages {
         PolicyHolder holder = PolicyHolder.ofForm(context);
         String policy = context.required("policy");
         context.audit("policy " + policy + " detached from " + holder);
-        iam.call(context, "Detach" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyArn", policy);
+        iam.call(context, holder, "Detach*Policy", "PolicyArn", policy);
         return context.done("Policy detached.", holder.link());
     }
 
     private String document(PageContext context, PolicyHolder holder, String policy) throws IOException {
-        return Iam.document(iam.call(
-                        context,
-                        "Get" + holder.kind() + "Policy",
-                        holder.parameter(),
-                        holder.name(),
-                        "PolicyName",
-                        policy)
-                .text("PolicyDocument"));
+        return Iam.document(
+                iam.call(context, holder, "Get*Policy", "PolicyName", policy).text("PolicyDocument"));
     }
 
     private Response show(PageContext context) throws IOException {
@@ -182,15 +162,7 @@ final class AttachedPolicyPages {
         String policy = context.required("policy");
         String document = context.required("document");
         context.audit("inline policy " + policy + " for " + holder + " saved: " + document);
-        iam.call(
-                context,
-                "Put" + holder.kind() + "Policy",
-                holder.parameter(),
-                holder.name(),
-                "PolicyName",
-                policy,
-                "PolicyDocument",
-                document);
+        iam.call(context, holder, "Put*Policy", "PolicyName", policy, "PolicyDocument", document);
         return context.done("Inline policy saved.", holder.link());
     }
 
@@ -199,7 +171,24 @@ final class AttachedPolicyPages {
         String policy = context.required("policy");
         context.audit("inline policy " + policy + " for " + holder + " deleted; previous document: "
                 + document(context, holder, policy));
-        iam.call(context, "Delete" + holder.kind() + "Policy", holder.parameter(), holder.name(), "PolicyName", policy);
+        iam.call(context, holder, "Delete*Policy", "PolicyName", policy);
         return context.done("Inline policy deleted.", holder.link());
+    }
+
+    private List<ResponseDocument> attached(PageContext context, PolicyHolder holder) throws IOException {
+        return iam.call(context, holder, "ListAttached*Policies", "MaxItems", MAX_ITEMS)
+                .members("AttachedPolicies");
+    }
+
+    private List<ResponseDocument> inline(PageContext context, PolicyHolder holder) throws IOException {
+        return iam.call(context, holder, "List*Policies", "MaxItems", MAX_ITEMS).members("PolicyNames");
+    }
+
+    /** Removes all policies, which IAM requires before it deletes a user or group. */
+    void removeAll(PageContext context, PolicyHolder holder) throws IOException {
+        for (ResponseDocument policy : attached(context, holder))
+            iam.call(context, holder, "Detach*Policy", "PolicyArn", policy.text("PolicyArn"));
+        for (ResponseDocument policy : inline(context, holder))
+            iam.call(context, holder, "Delete*Policy", "PolicyName", policy.text());
     }
 }

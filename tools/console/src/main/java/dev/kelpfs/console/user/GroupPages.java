@@ -5,8 +5,8 @@ import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ final class GroupPages {
     }
 
     private Response list(PageContext context) throws IOException {
-        Part page = iam.call(context, "ListGroups", "Marker", context.parameter("after"));
+        ResponseDocument page = iam.call(context, "ListGroups", "Marker", context.parameter("after"));
         List<Html> rows = page.members("Groups").stream()
                 .map(group -> group.text(NAME))
                 .map(name -> Html.of("<tr><th scope=\"row\"><a href=\"{}\">{}</a>", link(name), name))
@@ -62,9 +62,9 @@ final class GroupPages {
 
     private Response show(PageContext context) throws IOException {
         String name = context.requiredParameter("name");
-        Part group = iam.call(context, "GetGroup", NAME, name, "Marker", context.parameter("after"));
+        ResponseDocument group = iam.call(context, "GetGroup", NAME, name, "Marker", context.parameter("after"));
         List<Html> rows = new ArrayList<>();
-        for (Part user : group.members("Users")) {
+        for (ResponseDocument user : group.members("Users")) {
             String member = user.text("UserName");
             rows.add(Html.of("""
                     <tr><th scope="row"><a href="{}">{}</a><td><form method="post" action="group-remove-user" class="line tight">
@@ -124,25 +124,13 @@ final class GroupPages {
         String name = context.required("name");
         context.audit("group " + name + " deleted");
         while (true) {
-            List<Part> members = iam.call(context, "GetGroup", NAME, name).members("Users");
+            List<ResponseDocument> members =
+                    iam.call(context, "GetGroup", NAME, name).members("Users");
             if (members.isEmpty()) break;
-            for (Part user : members)
+            for (ResponseDocument user : members)
                 iam.call(context, "RemoveUserFromGroup", NAME, name, "UserName", user.text("UserName"));
         }
-        for (Part policy : iam.call(context, "ListAttachedGroupPolicies", NAME, name, "MaxItems", "1000")
-                .members("AttachedPolicies")) {
-            iam.call(context, "DetachGroupPolicy", NAME, name, "PolicyArn", policy.text("PolicyArn"));
-        }
-        for (Part policy : iam.call(context, "ListGroupPolicies", NAME, name, "MaxItems", "1000")
-                .members("PolicyNames")) {
-            iam.call(
-                    context,
-                    "DeleteGroupPolicy",
-                    NAME,
-                    name,
-                    "PolicyName",
-                    policy.element().getTextContent());
-        }
+        policies.removeAll(context, new PolicyHolder(PolicyHolder.GROUP, name));
         iam.call(context, "DeleteGroup", NAME, name);
         return context.done("Group " + name + " deleted.", "groups");
     }

@@ -5,9 +5,9 @@ import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +28,8 @@ final class KeyPages {
     Html of(PageContext context, String user) throws IOException {
         boolean mayChange = context.session().mayAnywhere("iam:UpdateAccessKey");
         List<Html> rows = new ArrayList<>();
-        for (Part key : iam.call(context, "ListAccessKeys", "UserName", user).members("AccessKeyMetadata")) {
+        for (ResponseDocument key :
+                iam.call(context, "ListAccessKeys", "UserName", user).members("AccessKeyMetadata")) {
             String id = key.text("AccessKeyId");
             boolean isActive = key.text("Status").equals("Active");
             rows.add(Html.of(
@@ -76,7 +77,7 @@ final class KeyPages {
     private Response create(PageContext context) throws IOException {
         String user = context.required("user");
         context.audit("access key created for user " + user);
-        Part key = iam.call(context, "CreateAccessKey", "UserName", user);
+        ResponseDocument key = iam.call(context, "CreateAccessKey", "UserName", user);
         String id = key.text("AccessKeyId");
         String secret = key.text("SecretAccessKey");
         return context.show(

@@ -6,10 +6,10 @@ import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.BuiltInPolicies;
+import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -66,9 +66,9 @@ final class PolicyPages {
     }
 
     private Response list(PageContext context) throws IOException {
-        Part page = iam.call(context, "ListPolicies", "Marker", context.parameter("after"));
+        ResponseDocument page = iam.call(context, "ListPolicies", "Marker", context.parameter("after"));
         List<Html> rows = new ArrayList<>();
-        for (Part policy : page.members("Policies")) {
+        for (ResponseDocument policy : page.members("Policies")) {
             String arn = policy.text("Arn");
             rows.add(Html.of(
                     "<tr><th scope=\"row\"><a href=\"{}\">{}</a><td>{}",
@@ -102,13 +102,13 @@ final class PolicyPages {
 
     private Response show(PageContext context) throws IOException {
         String arn = context.requiredParameter("arn");
-        Part policy = iam.call(context, "GetPolicy", "PolicyArn", arn);
+        ResponseDocument policy = iam.call(context, "GetPolicy", "PolicyArn", arn);
         String document = document(context, arn, policy.text("DefaultVersionId"));
-        Part entities = iam.call(context, "ListEntitiesForPolicy", "PolicyArn", arn);
+        ResponseDocument entities = iam.call(context, "ListEntitiesForPolicy", "PolicyArn", arn);
         List<Html> holders = new ArrayList<>();
-        for (Part user : entities.members("PolicyUsers"))
+        for (ResponseDocument user : entities.members("PolicyUsers"))
             holders.add(holder(new PolicyHolder(PolicyHolder.USER, user.text("UserName"))));
-        for (Part group : entities.members("PolicyGroups")) {
+        for (ResponseDocument group : entities.members("PolicyGroups")) {
             holders.add(holder(new PolicyHolder(PolicyHolder.GROUP, group.text("GroupName"))));
         }
         Html change = Html.of("""
@@ -173,7 +173,7 @@ final class PolicyPages {
     }
 
     private void deleteOldestVersion(PageContext context, String arn) throws IOException {
-        Part oldest = iam.call(context, "ListPolicyVersions", "PolicyArn", arn).members("Versions").stream()
+        ResponseDocument oldest = iam.call(context, "ListPolicyVersions", "PolicyArn", arn).members("Versions").stream()
                 .filter(version -> version.text("IsDefaultVersion").equals("false"))
                 .min(Comparator.comparingInt(
                         version -> Integer.parseInt(version.text("VersionId").substring(1))))
@@ -184,7 +184,7 @@ final class PolicyPages {
     private Response delete(PageContext context) throws IOException {
         String arn = context.required("arn");
         context.audit("policy " + arn + " deleted");
-        for (Part version :
+        for (ResponseDocument version :
                 iam.call(context, "ListPolicyVersions", "PolicyArn", arn).members("Versions")) {
             if (version.text("IsDefaultVersion").equals("true")) continue;
             iam.call(context, "DeletePolicyVersion", "PolicyArn", arn, "VersionId", version.text("VersionId"));

@@ -3,7 +3,7 @@ package dev.kelpfs.console.user;
 import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.page.PageContext;
-import dev.kelpfs.console.user.Iam.Part;
+import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +53,7 @@ public final class PolicySimulatorPage {
         String policy = policies.of(context, bucket);
         List<Html> rows = new ArrayList<>();
         for (List<String> check : CHECKS) {
-            Part result = iam.call(
+            ResponseDocument result = iam.call(
                     context,
                     "SimulatePrincipalPolicy",
                     "PolicySourceArn",

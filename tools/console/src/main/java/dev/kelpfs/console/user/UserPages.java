@@ -7,12 +7,12 @@ import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.user.Iam.Part;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.BuiltInPolicies;
 import dev.kelpfs.identity.action.IamApi;
+import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -85,8 +85,8 @@ public final class UserPages {
         List<Html> rows = new ArrayList<>();
         String next;
         try {
-            Part page = iam.call(context, "ListUsers", "Marker", context.parameter("after"));
-            for (Part user : page.members("Users")) {
+            ResponseDocument page = iam.call(context, "ListUsers", "Marker", context.parameter("after"));
+            for (ResponseDocument user : page.members("Users")) {
                 rows.add(Html.of(
                         "<tr><th scope=\"row\"><a href=\"{}\">{}</a><td>{}<td><code>{}</code>",
                         link(user.text("UserName")),
@@ -224,24 +224,12 @@ public final class UserPages {
             throw new HttpException(400, "you cannot delete your own user (" + name + "); ask another administrator");
         context.audit("user " + name + " deleted");
         // IAM deletes a user only once its keys, policies and group memberships are gone.
-        for (Part key : iam.call(context, "ListAccessKeys", "UserName", name).members("AccessKeyMetadata")) {
+        for (ResponseDocument key :
+                iam.call(context, "ListAccessKeys", "UserName", name).members("AccessKeyMetadata")) {
             iam.call(context, "DeleteAccessKey", "UserName", name, "AccessKeyId", key.text("AccessKeyId"));
         }
-        for (Part policy :
-                iam.call(context, "ListAttachedUserPolicies", "UserName", name).members("AttachedPolicies")) {
-            iam.call(context, "DetachUserPolicy", "UserName", name, "PolicyArn", policy.text("PolicyArn"));
-        }
-        for (Part policy :
-                iam.call(context, "ListUserPolicies", "UserName", name).members("PolicyNames")) {
-            iam.call(
-                    context,
-                    "DeleteUserPolicy",
-                    "UserName",
-                    name,
-                    "PolicyName",
-                    policy.element().getTextContent());
-        }
-        for (Part group :
+        policies.removeAll(context, new PolicyHolder(PolicyHolder.USER, name));
+        for (ResponseDocument group :
                 iam.call(context, "ListGroupsForUser", "UserName", name).members("Groups")) {
             iam.call(context, "RemoveUserFromGroup", "UserName", name, "GroupName", group.text("GroupName"));
         }

@@ -2,6 +2,7 @@ package dev.kelpfs.shell.collection;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.WildcardPattern;
 import dev.kelpfs.shell.command.CommandRun;
 import java.util.function.Predicate;
@@ -33,5 +34,19 @@ public final class KnownCollections {
     public static boolean matches(String pattern, String collection) {
         if (pattern.isEmpty()) return true;
         return pattern.equals("_default") ? collection.isEmpty() : new WildcardPattern(pattern).matches(collection);
+    }
+
+    /**
+     * Returns a filter for the one collection that {@code -collection} names, which must exist.
+     *
+     * @param all the value that selects every collection
+     */
+    public static Predicate<CollectionName> selected(CommandRun run, String all)
+            throws CommandException, ServerCallException {
+        String given = run.flags().text("collection");
+        if (given.equals(all)) return _ -> true;
+        String name = given.equals("_default") ? "" : given;
+        requireMatch(run, given, name::equals);
+        return collection -> collection.text().equals(name);
     }
 }

@@ -2,6 +2,7 @@ package dev.kelpfs.shell.ec;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
@@ -80,19 +81,6 @@ public final class EcCommands {
                 + ", and each server chooses the disk itself; omit the flag");
     }
 
-    /** A query against the cluster. */
-    interface Query<T> {
-        T run() throws StepFailedException;
-    }
-
-    static <T> T require(Query<T> query) throws CommandException {
-        try {
-            return query.run();
-        } catch (StepFailedException e) {
-            throw new CommandException(String.valueOf(e.getMessage()));
-        }
-    }
-
     /**
      * Returns whether the command should apply its changes rather than do a dry run. Applying changes requires the
      * admin lock.
@@ -128,11 +116,8 @@ public final class EcCommands {
 
     /** Returns a filter for volumes in the collection given by {@code -collection}. */
     static Predicate<VolumeShards> inCollection(CommandRun run) throws CommandException, ServerCallException {
-        String given = run.flags().text("collection");
-        if (given.equals(EACH_COLLECTION)) return volume -> true;
-        String name = given.equals("_default") ? "" : given;
-        KnownCollections.requireMatch(run, given, name::equals);
-        return volume -> volume.collection().text().equals(name);
+        Predicate<CollectionName> selected = KnownCollections.selected(run, EACH_COLLECTION);
+        return volume -> selected.test(volume.collection());
     }
 
     /** Returns a filter that accepts collection names in which the regular expression finds a match. */

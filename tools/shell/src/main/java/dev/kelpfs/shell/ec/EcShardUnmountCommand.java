@@ -101,7 +101,7 @@ final class EcShardUnmountCommand {
     }
 
     private static void unmount(CommandRun run, VolumeShards volume, Shard shard) throws CommandException {
-        if (!run.holdsLock()) throw new CommandException(run.lockLost());
+        run.requireLock();
         VolumeServers servers = new VolumeServers(run.admin().channels());
         VolumeEcShardsUnmountRequest unmount = VolumeEcShardsUnmountRequest.newBuilder()
                 .setVolumeId(volume.id().bits())

@@ -1,5 +1,6 @@
 package dev.kelpfs.shell.fs;
 
+import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.core.FileId;
@@ -7,12 +8,10 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.rpc.ErrorCode;
-import dev.kelpfs.shell.command.ShellSession;
 import dev.kelpfs.wire.filer.FileChunk;
-import dev.kelpfs.wire.master.Location;
-import dev.kelpfs.wire.master.LookupVolumeRequest;
 import dev.kelpfs.wire.volume.VolumeNeedleStatusRequest;
 import dev.kelpfs.wire.volume.VolumeNeedleStatusResponse;
+import io.grpc.Status;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +20,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Verifies that a chunk exists on every replica of its volume. Use one instance per command. Thread-safe. */
 public final class ChunkCheck {
-    private final ShellSession session;
+    private final Admin admin;
     private final Map<VolumeId, List<ServerAddress>> holders = new ConcurrentHashMap<>();
 
-    public ChunkCheck(ShellSession session) {
-        this.session = session;
+    public ChunkCheck(Admin admin) {
+        this.admin = admin;
     }
 
     /**
@@ -54,8 +53,7 @@ public final class ChunkCheck {
                 .setNeedleId(id.key().bits())
                 .build();
         try {
-            VolumeNeedleStatusResponse status = session.admin()
-                    .servers()
+            VolumeNeedleStatusResponse status = admin.servers()
                     .volumeServer(
                             "status request for chunk " + id,
                             server,
@@ -75,7 +73,7 @@ public final class ChunkCheck {
 
     private boolean isReadable(FileId id) throws ServerCallException {
         try {
-            return session.admin().filer().client().data().isStored(id);
+            return admin.filer().client().data().isStored(id);
         } catch (IOException e) {
             return false;
         }
@@ -84,23 +82,13 @@ public final class ChunkCheck {
     private List<ServerAddress> holders(VolumeId volume) throws ServerCallException {
         List<ServerAddress> cached = holders.get(volume);
         if (cached != null) return cached;
-        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
-                .addVolumeOrFileIds(volume.toString())
-                .build();
-        List<ServerAddress> found = session
-                .admin()
-                .masters()
-                .callLeader("lookup of volume " + volume, MasterRpc.SHORT_TIMEOUT, stub -> stub.lookupVolume(request))
-                .getVolumeIdLocationsList()
-                .stream()
-                .flatMap(entry -> entry.getLocationsList().stream())
-                .map(ChunkCheck::address)
-                .toList();
+        List<ServerAddress> found = List.of();
+        try {
+            found = admin.masters().locate(volume, "");
+        } catch (ServerCallException e) {
+            if (e.code() != Status.Code.NOT_FOUND) throw e;
+        }
         holders.put(volume, found);
         return found;
-    }
-
-    private static ServerAddress address(Location location) {
-        return ServerAddress.parse(location.getUrl(), location.getGrpcPort());
     }
 }

@@ -1,18 +1,17 @@
 package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.FileRewrites;
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
-import dev.kelpfs.wire.filer.UpdateEntryRequest;
-import dev.kelpfs.wire.filer.WriteCondition;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /** Replaces the chunks of files that may be read or modified concurrently. */
@@ -52,17 +51,15 @@ final class EntryChunks {
     static boolean replace(
             FilerClient filer, String directory, Entry entry, List<FileChunk> chunks, List<FileChunk> stored)
             throws IOException {
-        WriteCondition.Clause.Builder unchanged =
-                WriteCondition.Clause.newBuilder().setKind(WriteCondition.Kind.IF_CHUNKS_EQUAL);
-        for (FileChunk chunk : entry.getChunksList())
-            ChunkIds.of(chunk).ifPresent(id -> unchanged.addFids(id.toString()));
+        AtomicBoolean isSent = new AtomicBoolean();
         try {
-            filer.update(UpdateEntryRequest.newBuilder()
-                    .setDirectory(directory)
-                    .setEntry(entry.toBuilder().clearChunks().addAllChunks(chunks))
-                    .setCondition(WriteCondition.newBuilder().addClauses(unchanged))
-                    .build());
-            return true;
+            boolean isReplaced = FileRewrites.apply(filer, List.of(), directory, entry, current -> {
+                isSent.set(true);
+                return Optional.of(
+                        current.toBuilder().clearChunks().addAllChunks(chunks).build());
+            });
+            if (!isSent.get()) filer.data().discard(stored);
+            return isReplaced;
         } catch (FilerException e) {
             // Discard the new chunks only if the update definitely failed: after a lost response or a store error, the
             // entry may reference them.

@@ -55,7 +55,7 @@ final class EntryLoader {
         this.filer = run.admin().filer().client();
         this.concurrency = concurrency;
         this.permits = new Semaphore(concurrency);
-        this.data = new FileVerification(filer, new ChunkCheck(run.session()));
+        this.data = new FileVerification(filer, new ChunkCheck(run.admin()));
         this.checksData = run.flags().isOn("check");
     }
 

@@ -4,13 +4,13 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
@@ -289,13 +289,18 @@ public final class FileCommands {
                     .setMtime(now)
                     .setCrtime(now)
                     .build();
-            filer.create(CreateEntryRequest.newBuilder()
-                    .setDirectory(Selection.parent(path))
-                    .setEntry(Entry.newBuilder()
-                            .setName(Selection.name(path))
-                            .setIsDirectory(true)
-                            .setAttributes(attributes))
-                    .build());
+            // Keep a directory that a client has created in the meantime, since it may be a bucket with settings.
+            Entry directory = Entry.newBuilder()
+                    .setName(Selection.name(path))
+                    .setIsDirectory(true)
+                    .setAttributes(attributes)
+                    .build();
+            new EntryEdits(filer).apply(path, entries -> {
+                Optional<Entry> current = entries.find(path);
+                if (current.isEmpty()) entries.put(path, directory);
+                else if (!current.get().getIsDirectory()) throw new CommandException(path + " is a file");
+                return path;
+            });
         }
     }
 

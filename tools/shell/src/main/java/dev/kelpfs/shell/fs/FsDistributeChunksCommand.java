@@ -59,7 +59,10 @@ final class FsDistributeChunksCommand {
         List<ReplicatedVolume> volumes = run.admin().masters().cluster().volumes();
         List<String> owners = new ArrayList<>();
         for (FileChunk chunk : chunks) owners.add(owner(volume(volumes, chunk)));
-        List<ReplicatedVolume> targets = compatible(volumes, volume(volumes, chunks.getFirst()));
+        List<ReplicatedVolume> targets = volumes.stream()
+                .filter(ReplicatedVolume::isWritable)
+                .filter(volume(volumes, chunks.getFirst())::hasLayoutOf)
+                .toList();
         List<String> planned = planned(run, owners, targets);
         print(run, owners, planned);
         if (!run.flags().isOn("apply") || owners.equals(planned)) return;
@@ -128,16 +131,6 @@ final class FsDistributeChunksCommand {
                 .filter(volume -> volume.id().equals(id))
                 .findFirst()
                 .orElseThrow(() -> new CommandException("no connected server has volume " + id));
-    }
-
-    private static List<ReplicatedVolume> compatible(List<ReplicatedVolume> volumes, ReplicatedVolume model) {
-        return volumes.stream()
-                .filter(volume -> volume.collection().equals(model.collection())
-                        && volume.ttl().equals(model.ttl())
-                        && volume.placement().equals(model.placement())
-                        && volume.conflict().isEmpty()
-                        && volume.replicas().stream().noneMatch(replica -> replica.readOnly() || replica.tiered()))
-                .toList();
     }
 
     /**

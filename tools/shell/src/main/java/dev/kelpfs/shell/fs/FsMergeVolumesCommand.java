@@ -3,6 +3,7 @@ package dev.kelpfs.shell.fs;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
@@ -19,6 +20,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /** The {@code fs.mergeVolumes} command. */
 final class FsMergeVolumesCommand {
@@ -109,14 +111,9 @@ final class FsMergeVolumesCommand {
         long limit = response.getVolumeSizeLimitMb() << 20;
         List<ReplicatedVolume> all =
                 run.admin().masters().view(response.getTopologyInfo()).volumes();
-        String collection = run.flags().text("collection");
-        if (!collection.equals("*")) {
-            KnownCollections.requireMatch(
-                    run, collection, name -> name.equals(collection.equals("_default") ? "" : collection));
-        }
+        Predicate<CollectionName> collections = KnownCollections.selected(run, "*");
         List<ReplicatedVolume> selected = all.stream()
-                .filter(volume -> collection.equals("*")
-                        || volume.collection().text().equals(collection.equals("_default") ? "" : collection))
+                .filter(volume -> collections.test(volume.collection()))
                 .toList();
         String from = run.flags().text("fromVolumeId");
         String to = run.flags().text("toVolumeId");

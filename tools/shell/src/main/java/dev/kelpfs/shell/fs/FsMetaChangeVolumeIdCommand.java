@@ -1,7 +1,6 @@
 package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.core.config.LocalPath;
@@ -50,7 +49,7 @@ final class FsMetaChangeVolumeIdCommand {
     private static void run(CommandRun run) throws CommandException, IOException {
         Map<Integer, Integer> volumes = mapping(run);
         FilerClient filer = run.admin().filer().client();
-        ChunkCheck check = new ChunkCheck(run.session());
+        ChunkCheck check = new ChunkCheck(run.admin());
         boolean isApplied = run.flags().isOn("apply");
         Counts counts = new Counts();
         String root = Paths.resolve(run, run.flags().text("dir"));
@@ -119,12 +118,8 @@ final class FsMetaChangeVolumeIdCommand {
 
     private static Optional<String> missing(ChunkCheck check, List<FileChunk> renamed) throws IOException {
         for (FileChunk chunk : renamed) {
-            try {
-                Optional<String> problem = check.problem(chunk);
-                if (problem.isPresent()) return problem;
-            } catch (ServerCallException e) {
-                throw new IOException(e.getMessage(), e);
-            }
+            Optional<String> problem = check.problem(chunk);
+            if (problem.isPresent()) return problem;
         }
         return Optional.empty();
     }

@@ -2,6 +2,7 @@ package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.PastChanges;
 import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
@@ -66,7 +67,7 @@ final class FsVerifyCommand {
             // The total is unknown when only a subset of files is checked.
             if (path.equals("/") && age.isZero())
                 progress.withTotal(CollectionTotals.files(run.admin().masters().cluster()), 0);
-            new FileVerification(filer, new ChunkCheck(run.session()))
+            new FileVerification(filer, new ChunkCheck(run.admin()))
                     .check(
                             files,
                             entry -> isFromLog || entry.getAttributes().getMtime() >= since,
@@ -83,7 +84,7 @@ final class FsVerifyCommand {
     private static void changed(FilerClient filer, String path, long sinceSeconds, EntryWalk.Visitor visitor)
             throws IOException {
         String prefix = path.equals("/") ? path : path + "/";
-        ChangedEntries.visit(filer, TimeUnit.SECONDS.toNanos(sinceSeconds), (directory, entry) -> {
+        PastChanges.entries(filer, Math.max(1, TimeUnit.SECONDS.toNanos(sinceSeconds)), (directory, entry) -> {
             if (!(directory + "/").startsWith(prefix)) return;
             Optional<Entry> current = filer.find(EntryWalk.join(directory, entry.getName()));
             if (current.isPresent() && ids(current.get()).equals(ids(entry))) visitor.visit(directory, current.get());

@@ -1,6 +1,7 @@
 package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.PastChanges;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
@@ -34,7 +35,7 @@ final class ReferencedChunks implements AutoCloseable {
         try {
             long start = filer.latestChangeNanos();
             new EntryWalk(filer, progress).below("/", (directory, entry) -> add(entry));
-            if (start > 0) ChangedEntries.visit(filer, start, (directory, entry) -> add(entry));
+            PastChanges.entries(filer, start, (directory, entry) -> add(entry));
         } catch (IOException | RuntimeException e) {
             chunks.close();
             throw e;

@@ -1,6 +1,5 @@
 package dev.kelpfs.shell.fs;
 
-import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.VolumeReplica;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * A plan for draining volumes into other volumes. Tracks the remaining free space in each target as chunks are moved.
@@ -33,7 +31,7 @@ final class VolumeMerge {
     static VolumeMerge underused(List<ReplicatedVolume> volumes, long limitBytes) {
         VolumeMerge merge = new VolumeMerge();
         List<ReplicatedVolume> fullestFirst = volumes.stream()
-                .filter(volume -> isWritable(volume) && hasFiles(volume))
+                .filter(volume -> volume.isWritable() && hasFiles(volume))
                 .sorted(Comparator.comparingLong(VolumeMerge::bytes).reversed())
                 .toList();
         fullestFirst.forEach(volume -> merge.freeBytes.put(volume.id(), limitBytes - bytes(volume)));
@@ -42,7 +40,7 @@ final class VolumeMerge {
             if (filled.contains(source.id())) continue;
             for (ReplicatedVolume target : fullestFirst) {
                 if (target.id().equals(source.id())) break;
-                if (!isCompatible(source, target)
+                if (!source.hasLayoutOf(target)
                         || merge.targets.containsKey(target.id())
                         || merge.freeBytesIn(target) < bytes(source)) continue;
                 merge.targets.put(source.id(), List.of(target));
@@ -60,7 +58,7 @@ final class VolumeMerge {
     static VolumeMerge exactly(ReplicatedVolume source, List<ReplicatedVolume> targets, long limitBytes) {
         VolumeMerge merge = new VolumeMerge();
         List<ReplicatedVolume> usable = targets.stream()
-                .filter(target -> isWritable(target) && isCompatible(source, target))
+                .filter(target -> target.isWritable() && source.hasLayoutOf(target))
                 .toList();
         usable.forEach(target -> merge.freeBytes.put(target.id(), limitBytes - bytes(target)));
         if (!usable.isEmpty()) merge.targets.put(source.id(), usable);
@@ -94,22 +92,6 @@ final class VolumeMerge {
 
     private long freeBytesIn(ReplicatedVolume volume) {
         return freeBytes.getOrDefault(volume.id(), 0L);
-    }
-
-    private static boolean isWritable(ReplicatedVolume volume) {
-        return volume.conflict().isEmpty()
-                && volume.replicas().stream().noneMatch(replica -> replica.readOnly() || replica.tiered());
-    }
-
-    private static boolean isCompatible(ReplicatedVolume first, ReplicatedVolume other) {
-        return first.collection().equals(other.collection())
-                && first.ttl().equals(other.ttl())
-                && first.placement().equals(other.placement())
-                && diskTypes(first).equals(diskTypes(other));
-    }
-
-    private static Set<DiskType> diskTypes(ReplicatedVolume volume) {
-        return volume.replicas().stream().map(VolumeReplica::diskType).collect(Collectors.toSet());
     }
 
     private static boolean hasFiles(ReplicatedVolume volume) {

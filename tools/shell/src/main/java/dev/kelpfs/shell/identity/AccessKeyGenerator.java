@@ -1,16 +1,13 @@
 package dev.kelpfs.shell.identity;
 
 import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.identity.stored.CredentialGenerator;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.wire.iam.Credential;
 import java.util.random.RandomGenerator;
 
 /** Generates access keys. */
 final class AccessKeyGenerator {
-    private static final String ID_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ234567";
-    private static final String SECRET_ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789";
-    private static final int ID_LENGTH = 16;
-    private static final int SECRET_LENGTH = 40;
 
     private AccessKeyGenerator() {}
 
@@ -30,16 +27,11 @@ final class AccessKeyGenerator {
     }
 
     static Credential random(RandomGenerator random) {
+        CredentialGenerator generator = new CredentialGenerator(random);
         return Credential.newBuilder()
-                .setAccessKey("AKIA" + text(ID_ALPHABET, ID_LENGTH, random))
-                .setSecretKey(text(SECRET_ALPHABET, SECRET_LENGTH, random))
+                .setAccessKey(generator.id("AKIA"))
+                .setSecretKey(generator.secret())
                 .setStatus("Active")
                 .build();
-    }
-
-    private static String text(String alphabet, int length, RandomGenerator random) {
-        StringBuilder out = new StringBuilder(length);
-        while (out.length() < length) out.append(alphabet.charAt(random.nextInt(alphabet.length())));
-        return out.toString();
     }
 }

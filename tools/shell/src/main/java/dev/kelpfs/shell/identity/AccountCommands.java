@@ -1,6 +1,7 @@
 package dev.kelpfs.shell.identity;
 
 import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.filerclient.FilerClient;
@@ -8,6 +9,7 @@ import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.Principal;
+import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.Entry;
@@ -27,7 +29,6 @@ import java.util.random.RandomGenerator;
 public final class AccountCommands {
     private static final Flag ID = Flag.text("id", "", "12-digit account ID");
     private static final int ACCOUNT_ID_DIGITS = 12;
-    private static final String OWNER = "Seaweed-X-Amz-Owner";
 
     private AccountCommands() {}
 
@@ -78,18 +79,21 @@ public final class AccountCommands {
     private static void create(CommandRun run, IdentityChanges files, String id, Credential key)
             throws CommandException, IOException {
         String root = root(id);
-        if (files.text(IdentityFiles.USERS, root).isPresent())
+        if (files.find(RecordKind.USERS, root).isPresent())
             throw new CommandException("account " + id + " already exists");
-        for (String user : files.names(IdentityFiles.USERS)) {
+        for (String user : files.names(RecordKind.USERS)) {
             if (!user.equals(id)
-                    && !UserCommands.required(files, user).getAccount().getId().equals(id)) continue;
+                    && !files.require(RecordKind.USERS, user)
+                            .getAccount()
+                            .getId()
+                            .equals(id)) continue;
             throw new CommandException(
                     "account ID " + id + " is already used by user " + user + "; choose a different ID");
         }
-        UserCommands.requireUnusedKey(files, key.getAccessKey(), "");
+        files.requireUnusedKey(key.getAccessKey(), "");
         String name = run.flags().text("name");
         files.write(
-                IdentityFiles.USERS,
+                RecordKind.USERS,
                 root,
                 Identity.newBuilder()
                         .setName(root)
@@ -110,9 +114,9 @@ public final class AccountCommands {
     private static void list(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = UserCommands.files(run);
         List<Map<String, Object>> accounts = new ArrayList<>();
-        for (String name : files.names(IdentityFiles.USERS)) {
+        for (String name : files.names(RecordKind.USERS)) {
             if (!AccountName.of(name).isRoot()) continue;
-            Account account = UserCommands.required(files, name).getAccount();
+            Account account = files.require(RecordKind.USERS, name).getAccount();
             accounts.add(Map.of(
                     "id",
                     AccountName.of(name).account(),
@@ -132,24 +136,28 @@ public final class AccountCommands {
         String root = root(id);
         FilerClient filer = run.admin().filer().client();
         // Scan the buckets before taking the lock, because there may be many.
-        List<String> buckets = buckets(filer, id);
+        List<String> buckets = Buckets.of(run.admin()).all().stream()
+                .filter(bucket -> Buckets.text(bucket, Buckets.OWNER).equals(id))
+                .map(Entry::getName)
+                .toList();
         IdentityChanges.apply(run.admin(), files -> {
             requireEmpty(files, filer, id, buckets);
-            files.delete(IdentityFiles.USERS, root);
+            files.delete(RecordKind.USERS, root);
         });
     }
 
     private static void requireEmpty(IdentityFiles files, FilerClient filer, String id, List<String> buckets)
             throws CommandException, IOException {
         String root = root(id);
-        UserCommands.required(files, root);
-        for (String kind :
-                List.of(IdentityFiles.USERS, IdentityFiles.GROUPS, "roles", IdentityFiles.POLICIES, "oidc-providers")) {
+        files.require(RecordKind.USERS, root);
+        for (RecordKind<?> kind : List.of(
+                RecordKind.USERS, RecordKind.GROUPS, RecordKind.ROLES, RecordKind.POLICIES, RecordKind.PROVIDERS)) {
             List<String> remaining = files.names(kind).stream()
                     .filter(name -> name.startsWith(id + ":") && !name.equals(root))
                     .toList();
             if (!remaining.isEmpty())
-                throw new CommandException("the account still has " + kind + ": " + String.join(", ", remaining));
+                throw new CommandException(
+                        "the account still has " + kind.directory().name() + ": " + String.join(", ", remaining));
         }
 
         if (!buckets.isEmpty())
@@ -159,19 +167,5 @@ public final class AccountCommands {
         if (!topics.isEmpty())
             throw new CommandException("the account still has topics, including "
                     + topics.getFirst().getName());
-    }
-
-    private static List<String> buckets(FilerClient filer, String id) throws IOException {
-        String directory = filer.configuration().getDirBuckets();
-        List<String> found = new ArrayList<>();
-        for (Listing entries = filer.list(directory); entries.hasNext(); ) {
-            Entry entry = entries.next();
-
-            boolean isOwn = entry.containsExtended(OWNER)
-                    && entry.getExtendedOrThrow(OWNER).toStringUtf8().equals(id);
-            if (isOwn) found.add(entry.getName());
-        }
-
-        return found;
     }
 }

@@ -6,6 +6,7 @@ import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
+import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.iam.Credential;
@@ -67,8 +68,7 @@ public final class ConfigureCommand {
             if (COMMAND.flags().flags().stream().anyMatch(flag -> flags.isExplicitlySet(flag.name()))) {
                 throw new CommandException("-user is required; run without flags to show all users");
             }
-            for (String userName : files.names(IdentityFiles.USERS))
-                run.out().println(text(UserCommands.required(files, userName)));
+            for (Identity user : files.all(RecordKind.USERS).values()) run.out().println(text(user));
             return;
         }
         Optional<Identity> user = flags.isOn("apply")
@@ -81,17 +81,18 @@ public final class ConfigureCommand {
     private static Optional<Identity> save(IdentityChanges files, String name, FlagValues flags)
             throws CommandException, IOException {
         Optional<Identity> user = configured(files, name, flags);
-        if (user.isPresent()) files.write(IdentityFiles.USERS, name, user.get());
-        else UserCommands.delete(files, name);
+        if (user.isPresent()) files.write(RecordKind.USERS, name, user.get());
+        else files.delete(RecordKind.USERS, name);
         return user;
     }
 
     /** Returns the user with the flags applied, or empty if they delete the user. */
     private static Optional<Identity> configured(IdentityFiles files, String name, FlagValues flags)
             throws CommandException, IOException {
-        Identity.Builder user = Identity.newBuilder();
-        boolean exists = files.read(IdentityFiles.USERS, name, user);
-        user.setName(name);
+        Optional<Identity> stored = files.find(RecordKind.USERS, name);
+        boolean exists = stored.isPresent();
+        Identity.Builder user =
+                stored.orElse(Identity.getDefaultInstance()).toBuilder().setName(name);
         boolean targetsWholeUser = List.of("actions", "buckets", "access_key", "policies").stream()
                 .allMatch(flag -> flags.text(flag).isEmpty());
         if (flags.isOn("delete") && !exists) throw new CommandException("user " + name + " not found");
@@ -115,7 +116,7 @@ public final class ConfigureCommand {
             if (user.getName().equals(ANONYMOUS))
                 throw new CommandException("the anonymous user cannot have access keys");
             if (secret.isEmpty()) throw new CommandException("-access_key requires -secret_key");
-            UserCommands.requireUnusedKey(files, id, user.getName());
+            files.requireUnusedKey(id, user.getName());
             removeKey(user, id);
             user.addCredentials(Credential.newBuilder()
                     .setAccessKey(id)
@@ -128,8 +129,7 @@ public final class ConfigureCommand {
         actions.addAll(actions(flags));
         Set<String> policies = new LinkedHashSet<>(user.getPolicyNamesList());
         for (String policy : items(flags.text("policies"))) {
-            if (files.text(IdentityFiles.POLICIES, policy).isEmpty())
-                throw new CommandException("policy " + policy + " not found");
+            files.require(RecordKind.POLICIES, policy);
             policies.add(policy);
         }
         user.clearActions().addAllActions(actions).clearPolicyNames().addAllPolicyNames(policies);

@@ -1,12 +1,14 @@
 package dev.kelpfs.shell.identity;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.iam.Credential;
@@ -19,6 +21,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The {@code s3.group.*}, {@code s3.serviceaccount.*}, {@code s3.iam.*} and {@code s3.config.show} commands. */
 public final class GroupCommands {
@@ -26,8 +31,8 @@ public final class GroupCommands {
     private static final Flag GROUP = Flag.text("group", "", "group name");
     private static final Flag USER = Flag.text("user", "", "user name");
     private static final Flag ID = Flag.text("id", "", "service account ID");
-    private static final List<String> KINDS =
-            List.of(IdentityFiles.USERS, IdentityFiles.POLICIES, IdentityFiles.GROUPS, IdentityFiles.SERVICE_ACCOUNTS);
+    private static final List<RecordKind<?>> KINDS =
+            List.of(RecordKind.USERS, RecordKind.POLICIES, RecordKind.GROUPS, RecordKind.SERVICE_ACCOUNTS);
     private static final List<String> SERVICE_ACTIONS = List.of("Read", "Write", "List", "Tagging", "Admin");
 
     private GroupCommands() {}
@@ -40,16 +45,16 @@ public final class GroupCommands {
                         .runs(run -> IdentityChanges.apply(run.admin(), files -> create(run, files))),
                 ShellCommand.named("s3.group.list", "list groups")
                         .description("Lists the names of all groups.")
-                        .runs(run -> UserCommands.files(run)
-                                .names(IdentityFiles.GROUPS)
-                                .forEach(run.out()::println)),
+                        .runs(run ->
+                                UserCommands.files(run).names(RecordKind.GROUPS).forEach(run.out()::println)),
                 ShellCommand.named("s3.group.show", "show a group")
                         .description("Shows a group's members and policies as JSON.")
                         .flags(NAME)
                         .runs(run -> run.out()
                                 .println(JsonFormat.printer()
                                         .preservingProtoFieldNames()
-                                        .print(group(UserCommands.files(run), run.required("name"))))),
+                                        .print(UserCommands.files(run)
+                                                .require(RecordKind.GROUPS, run.required("name"))))),
                 ShellCommand.named("s3.group.delete", "delete a group")
                         .description("Deletes a group. The group must have no members.")
                         .flags(NAME)
@@ -79,7 +84,7 @@ public final class GroupCommands {
                 ShellCommand.named("s3.serviceaccount.list", "list service accounts")
                         .description("Lists the IDs of all service accounts.")
                         .runs(run -> UserCommands.files(run)
-                                .names(IdentityFiles.SERVICE_ACCOUNTS)
+                                .names(RecordKind.SERVICE_ACCOUNTS)
                                 .forEach(run.out()::println)),
                 ShellCommand.named("s3.serviceaccount.show", "show a service account")
                         .description("Shows a service account as JSON, without its secret key.")
@@ -89,8 +94,7 @@ public final class GroupCommands {
                         .description("Deletes a service account and revokes its access key.")
                         .flags(ID)
                         .runs(run -> IdentityChanges.apply(
-                                run.admin(),
-                                files -> files.delete(IdentityFiles.SERVICE_ACCOUNTS, run.required("id")))),
+                                run.admin(), files -> files.delete(RecordKind.SERVICE_ACCOUNTS, run.required("id")))),
                 ShellCommand.named("s3.iam.export", "export all users, groups and policies to a file")
                         .description("The file contains all secret keys and is readable only by its owner.")
                         .flags(Flag.text("file", "", "output file"))
@@ -106,60 +110,52 @@ public final class GroupCommands {
                         .description("Lists the names of the users, policies, groups and service accounts stored by"
                                 + " s3.configure and related commands.")
                         .runs(run -> {
-                            for (String kind : KINDS) {
+                            for (RecordKind<?> kind : KINDS) {
                                 List<String> names = UserCommands.files(run).names(kind);
                                 run.out()
-                                        .println(kind + ": " + names.size()
+                                        .println(kind.directory().name() + ": " + names.size()
                                                 + (names.isEmpty() ? "" : "  " + String.join(", ", names)));
                             }
                         }));
     }
 
-    private static Group group(IdentityFiles files, String name) throws CommandException, IOException {
-        Group.Builder group = Group.newBuilder();
-        if (files.read(IdentityFiles.GROUPS, name, group)) return group.build();
-        throw new CommandException("group " + name + " not found");
-    }
-
     private static void delete(CommandRun run, IdentityChanges files) throws CommandException, IOException {
-        Group group = group(files, run.required("name"));
+        Group group = files.require(RecordKind.GROUPS, run.required("name"));
         if (group.getMembersCount() > 0) {
             throw new CommandException("the group still has members: " + String.join(", ", group.getMembersList())
                     + "; remove them first");
         }
-        files.delete(IdentityFiles.GROUPS, group.getName());
+        files.delete(RecordKind.GROUPS, group.getName());
     }
 
     private static void create(CommandRun run, IdentityChanges files) throws CommandException, IOException {
         String name = run.required("name");
-        if (files.text(IdentityFiles.GROUPS, name).isPresent())
-            throw new CommandException("group " + name + " already exists");
+
         List<String> policies = Arrays.stream(run.flags().text("policies").split(","))
                 .filter(item -> !item.isBlank())
                 .toList();
         for (String policy : policies) {
-            if (files.text(IdentityFiles.POLICIES, policy).isEmpty())
-                throw new CommandException("policy " + policy + " not found");
+            files.require(RecordKind.POLICIES, policy);
         }
-        files.write(
-                IdentityFiles.GROUPS,
+        files.create(
+                RecordKind.GROUPS,
                 name,
                 Group.newBuilder().setName(name).addAllPolicyNames(policies).build());
     }
 
     private static void addUser(CommandRun run, IdentityChanges files) throws CommandException, IOException {
-        String user = UserCommands.required(files, run.required("user")).getName();
-        Group group = group(files, run.required("group"));
+        String user = files.require(RecordKind.USERS, run.required("user")).getName();
+        Group group = files.require(RecordKind.GROUPS, run.required("group"));
         if (!group.getMembersList().contains(user)) {
             files.write(
-                    IdentityFiles.GROUPS,
+                    RecordKind.GROUPS,
                     group.getName(),
                     group.toBuilder().addMembers(user).build());
         }
     }
 
     private static void removeUser(CommandRun run, IdentityChanges files) throws CommandException, IOException {
-        Group group = group(files, run.required("group"));
+        Group group = files.require(RecordKind.GROUPS, run.required("group"));
         String user = run.required("user");
         List<String> remaining = group.getMembersList().stream()
                 .filter(member -> !member.equals(user))
@@ -167,7 +163,7 @@ public final class GroupCommands {
         if (remaining.size() == group.getMembersCount())
             throw new CommandException(user + " is not a member of group " + group.getName());
         files.write(
-                IdentityFiles.GROUPS,
+                RecordKind.GROUPS,
                 group.getName(),
                 group.toBuilder().clearMembers().addAllMembers(remaining).build());
     }
@@ -182,7 +178,7 @@ public final class GroupCommands {
 
     private static void createAccount(CommandRun run, IdentityChanges files, String id, Credential key)
             throws CommandException, IOException {
-        Identity user = UserCommands.required(files, run.required("user"));
+        Identity user = files.require(RecordKind.USERS, run.required("user"));
         List<String> actions = Arrays.stream(run.flags().text("actions").split(","))
                 .filter(item -> !item.isBlank())
                 .toList();
@@ -198,7 +194,7 @@ public final class GroupCommands {
         long now = run.admin().clock().instant().getEpochSecond();
         long seconds = run.flags().duration("expiry").toSeconds();
         files.write(
-                IdentityFiles.SERVICE_ACCOUNTS,
+                RecordKind.SERVICE_ACCOUNTS,
                 id,
                 ServiceAccount.newBuilder()
                         .setId(id)
@@ -212,30 +208,19 @@ public final class GroupCommands {
     }
 
     private static void showAccount(CommandRun run) throws CommandException, IOException {
-        ServiceAccount.Builder account = ServiceAccount.newBuilder();
-        String id = run.required("id");
-        if (!UserCommands.files(run).read(IdentityFiles.SERVICE_ACCOUNTS, id, account)) {
-            throw new CommandException("service account " + id + " not found");
-        }
+        ServiceAccount.Builder account =
+                UserCommands.files(run).require(RecordKind.SERVICE_ACCOUNTS, run.required("id")).toBuilder();
         account.getCredentialBuilder().clearSecretKey();
         run.out().println(JsonFormat.printer().preservingProtoFieldNames().print(account));
     }
 
     private static void exportAll(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = UserCommands.files(run);
-        S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder();
-        for (String name : files.names(IdentityFiles.USERS))
-            files.read(IdentityFiles.USERS, name, all.addIdentitiesBuilder());
-        for (String name : files.names(IdentityFiles.GROUPS))
-            files.read(IdentityFiles.GROUPS, name, all.addGroupsBuilder());
-        for (String name : files.names(IdentityFiles.SERVICE_ACCOUNTS)) {
-            files.read(IdentityFiles.SERVICE_ACCOUNTS, name, all.addServiceAccountsBuilder());
-        }
-        for (String name : files.names(IdentityFiles.POLICIES)) {
-            all.addPolicies(Policy.newBuilder()
-                    .setName(name)
-                    .setContent(files.text(IdentityFiles.POLICIES, name).orElse("")));
-        }
+        S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder()
+                .addAllIdentities(files.all(RecordKind.USERS).values())
+                .addAllGroups(files.all(RecordKind.GROUPS).values())
+                .addAllServiceAccounts(files.all(RecordKind.SERVICE_ACCOUNTS).values())
+                .addAllPolicies(files.all(RecordKind.POLICIES).values());
         PrivateFile.write(
                 LocalPath.of(run.required("file")), JsonFormat.printer().print(all));
     }
@@ -256,38 +241,27 @@ public final class GroupCommands {
             run.err().println("dry run: no changes saved; use -apply to replace the current configuration");
             return;
         }
-        // Write the new records first, so that there is no moment when all users are locked out. Each record has its
-        // own
-        // transaction, because some metadata stores limit the size of one.
-        for (Policy each : all.getPoliciesList())
-            IdentityChanges.apply(
-                    run.admin(), files -> files.write(IdentityFiles.POLICIES, each.getName(), each.getContent()));
-        for (Identity each : all.getIdentitiesList())
-            IdentityChanges.apply(run.admin(), files -> files.write(IdentityFiles.USERS, each.getName(), each));
-        for (Group each : all.getGroupsList())
-            IdentityChanges.apply(run.admin(), files -> files.write(IdentityFiles.GROUPS, each.getName(), each));
-        for (ServiceAccount each : all.getServiceAccountsList())
-            IdentityChanges.apply(
-                    run.admin(), files -> files.write(IdentityFiles.SERVICE_ACCOUNTS, each.getId(), each));
-        removeOthers(
-                run,
-                IdentityFiles.USERS,
-                all.getIdentitiesList().stream().map(Identity::getName).toList());
-        removeOthers(
-                run,
-                IdentityFiles.GROUPS,
-                all.getGroupsList().stream().map(Group::getName).toList());
-        removeOthers(
-                run,
-                IdentityFiles.SERVICE_ACCOUNTS,
-                all.getServiceAccountsList().stream().map(ServiceAccount::getId).toList());
-        removeOthers(
-                run,
-                IdentityFiles.POLICIES,
-                all.getPoliciesList().stream().map(Policy::getName).toList());
+        // Write the new records first, so that there is no moment when all users are locked out.
+        Set<String> policies = writeAll(run, RecordKind.POLICIES, all.getPoliciesList(), Policy::getName);
+        Set<String> users = writeAll(run, RecordKind.USERS, all.getIdentitiesList(), Identity::getName);
+        Set<String> groups = writeAll(run, RecordKind.GROUPS, all.getGroupsList(), Group::getName);
+        Set<String> accounts =
+                writeAll(run, RecordKind.SERVICE_ACCOUNTS, all.getServiceAccountsList(), ServiceAccount::getId);
+        removeOthers(run, RecordKind.USERS, users);
+        removeOthers(run, RecordKind.GROUPS, groups);
+        removeOthers(run, RecordKind.SERVICE_ACCOUNTS, accounts);
+        removeOthers(run, RecordKind.POLICIES, policies);
     }
 
-    private static void removeOthers(CommandRun run, String kind, List<String> kept)
+    /** Writes each record in its own transaction, because some metadata stores limit their size; returns the names. */
+    private static <M extends Message> Set<String> writeAll(
+            CommandRun run, RecordKind<M> kind, List<M> records, Function<M, String> name)
+            throws CommandException, IOException {
+        for (M each : records) IdentityChanges.apply(run.admin(), files -> files.write(kind, name.apply(each), each));
+        return records.stream().map(name).collect(Collectors.toSet());
+    }
+
+    private static void removeOthers(CommandRun run, RecordKind<?> kind, Set<String> kept)
             throws CommandException, IOException {
         for (String name : UserCommands.files(run).names(kind)) {
             if (!kept.contains(name)) IdentityChanges.apply(run.admin(), files -> files.delete(kind, name));

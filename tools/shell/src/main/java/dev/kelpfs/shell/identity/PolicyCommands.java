@@ -1,15 +1,15 @@
 package dev.kelpfs.shell.identity;
 
 import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.config.LocalPath;
-import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.identity.policy.Policy;
+import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -102,7 +102,7 @@ public final class PolicyCommands {
     private static void policy(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = UserCommands.files(run);
         if (run.flags().isOn("list")) {
-            files.names(IdentityFiles.POLICIES).forEach(run.out()::println);
+            files.names(RecordKind.POLICIES).forEach(run.out()::println);
             return;
         }
         String name = run.required("name");
@@ -110,9 +110,7 @@ public final class PolicyCommands {
             String document = PrivateFile.read(LocalPath.of(run.required("file")));
             IdentityChanges.apply(run.admin(), changes -> put(changes, name, document));
         } else if (run.flags().isOn("get")) {
-            run.out()
-                    .println(files.text(IdentityFiles.POLICIES, name)
-                            .orElseThrow(() -> new CommandException("policy " + name + " not found")));
+            run.out().println(files.require(RecordKind.POLICIES, name).getContent());
         } else if (run.flags().isOn("delete")) {
             IdentityChanges.apply(run.admin(), changes -> delete(changes, name));
         } else {
@@ -125,7 +123,7 @@ public final class PolicyCommands {
         if (!users.isEmpty())
             throw new CommandException(
                     "policy " + name + " is attached to " + String.join(", ", users) + "; detach it first");
-        files.delete(IdentityFiles.POLICIES, name);
+        files.delete(RecordKind.POLICIES, name);
     }
 
     private static void put(IdentityChanges files, String name, String document) throws CommandException, IOException {
@@ -134,28 +132,31 @@ public final class PolicyCommands {
         } catch (IllegalArgumentException e) {
             throw new CommandException("invalid policy document: " + e.getMessage());
         }
-        files.write(IdentityFiles.POLICIES, name, document);
+        files.write(
+                RecordKind.POLICIES,
+                name,
+                dev.kelpfs.wire.iam.Policy.newBuilder()
+                        .setName(name)
+                        .setContent(document)
+                        .build());
     }
 
     /** Returns the users and groups that a policy is attached to. */
     private static List<String> holders(IdentityFiles files, String policy) throws CommandException, IOException {
         List<String> holders = new ArrayList<>();
-        for (String user : files.names(IdentityFiles.USERS)) {
-            if (UserCommands.required(files, user).getPolicyNamesList().contains(policy)) holders.add(user);
-        }
-        for (String name : files.names(IdentityFiles.GROUPS)) {
-            Group.Builder group = Group.newBuilder();
-            if (files.read(IdentityFiles.GROUPS, name, group)
-                    && group.getPolicyNamesList().contains(policy)) holders.add("group " + name);
-        }
+        files.all(RecordKind.USERS).forEach((name, user) -> {
+            if (user.getPolicyNamesList().contains(policy)) holders.add(name);
+        });
+        files.all(RecordKind.GROUPS).forEach((name, group) -> {
+            if (group.getPolicyNamesList().contains(policy)) holders.add("group " + name);
+        });
         return holders;
     }
 
     private static void attach(CommandRun run) throws CommandException, IOException {
         String policy = run.required("policy");
         UserCommands.change(run, "user", (files, user) -> {
-            if (files.text(IdentityFiles.POLICIES, policy).isEmpty())
-                throw new CommandException("policy " + policy + " not found");
+            files.require(RecordKind.POLICIES, policy);
             if (!user.getPolicyNamesList().contains(policy)) user.addPolicyNames(policy);
         });
     }
@@ -179,17 +180,15 @@ public final class PolicyCommands {
         var key = AccessKeyGenerator.of(run);
         String policy = name + "-" + bucket;
         IdentityChanges.apply(run.admin(), files -> {
-            if (files.text(IdentityFiles.USERS, name).isPresent())
-                throw new CommandException("user " + name + " already exists");
-            UserCommands.requireUnusedKey(files, key.getAccessKey(), "");
+            files.requireUnusedKey(key.getAccessKey(), "");
             put(
                     files,
                     policy,
                     "{\"Version\": \"2012-10-17\", \"Statement\": [{\"Effect\": \"Allow\", \"Action\": [" + actions
                             + "], \"Resource\": [\"arn:aws:s3:::" + bucket + "\", \"arn:aws:s3:::" + bucket
                             + "/*\"]}]}");
-            files.write(
-                    IdentityFiles.USERS,
+            files.create(
+                    RecordKind.USERS,
                     name,
                     Identity.newBuilder()
                             .setName(name)
@@ -202,9 +201,8 @@ public final class PolicyCommands {
     }
 
     private static Identity anonymous(IdentityFiles files) throws CommandException, IOException {
-        Identity.Builder user = Identity.newBuilder().setName(ANONYMOUS);
-        files.read(IdentityFiles.USERS, ANONYMOUS, user);
-        return user.build();
+        return files.find(RecordKind.USERS, ANONYMOUS)
+                .orElse(Identity.newBuilder().setName(ANONYMOUS).build());
     }
 
     private static boolean isFor(String action, String bucket) {
@@ -212,26 +210,19 @@ public final class PolicyCommands {
     }
 
     private static void setAnonymous(CommandRun run) throws CommandException, IOException {
-        String bucket = bucket(run);
+        String bucket = Buckets.of(run.admin()).required(run.required("bucket")).getName();
         IdentityChanges.apply(run.admin(), files -> {
             Identity.Builder user = anonymous(files).toBuilder();
             setAccess(user, bucket, run.required("access"), List.of("Read", "Write", "List", "Tagging"));
-            files.write(IdentityFiles.USERS, ANONYMOUS, user.build());
+            files.write(RecordKind.USERS, ANONYMOUS, user.build());
         });
-    }
-
-    private static String bucket(CommandRun run) throws CommandException, IOException {
-        String bucket = run.required("bucket");
-        FilerClient filer = run.admin().filer().client();
-        if (filer.find(filer.configuration().getDirBuckets() + "/" + bucket).isPresent()) return bucket;
-        throw new CommandException("bucket " + bucket + " not found; run s3.bucket.list to see the available buckets");
     }
 
     private static void access(CommandRun run) throws CommandException, IOException {
         String bucket = run.required("name");
         String access = run.flags().text("access");
         Identity user = access.isEmpty()
-                ? UserCommands.required(UserCommands.files(run), run.required("user"))
+                ? UserCommands.files(run).require(RecordKind.USERS, run.required("user"))
                 : UserCommands.change(
                         run,
                         "user",

@@ -5,14 +5,12 @@ import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.iam.Credential;
-import dev.kelpfs.wire.iam.Group;
 import dev.kelpfs.wire.iam.Identity;
-import dev.kelpfs.wire.iam.ServiceAccount;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -42,7 +40,7 @@ public final class UserCommands {
                 ShellCommand.named("s3.user.show", "show a user")
                         .description("Shows a user as JSON, without secret keys.")
                         .flags(NAME)
-                        .runs(run -> run.json(describe(required(files(run), run.required("name"))))),
+                        .runs(run -> run.json(describe(files(run).require(RecordKind.USERS, run.required("name"))))),
                 ShellCommand.named("s3.user.enable", "enable a user")
                         .description("Re-enables a disabled user and its access keys.")
                         .flags(NAME)
@@ -65,8 +63,9 @@ public final class UserCommands {
                         .description("Lists the IDs of a user's access keys.")
                         .flags(USER)
                         .runs(run -> {
-                            for (Credential key :
-                                    required(files(run), run.required("user")).getCredentialsList()) {
+                            for (Credential key : files(run)
+                                    .require(RecordKind.USERS, run.required("user"))
+                                    .getCredentialsList()) {
                                 run.out()
                                         .println(key.getAccessKey() + "\t"
                                                 + (key.getStatus().isEmpty() ? "Active" : key.getStatus()));
@@ -83,13 +82,7 @@ public final class UserCommands {
     }
 
     static IdentityFiles files(CommandRun run) throws ServerCallException {
-        return new IdentityFiles(run.admin().filer().client());
-    }
-
-    static Identity required(IdentityFiles files, String name) throws CommandException, IOException {
-        Identity.Builder user = Identity.newBuilder();
-        if (files.read(IdentityFiles.USERS, name, user)) return user.build();
-        throw new CommandException("user " + name + " not found; run s3.user.list to see the available users");
+        return IdentityFiles.of(run.admin());
     }
 
     /** An update to a user. */
@@ -101,9 +94,9 @@ public final class UserCommands {
     static Identity change(CommandRun run, String flag, Change change) throws CommandException, IOException {
         String name = run.required(flag);
         return IdentityChanges.compute(run.admin(), files -> {
-            Identity.Builder user = required(files, name).toBuilder();
+            Identity.Builder user = files.require(RecordKind.USERS, name).toBuilder();
             change.apply(files, user);
-            files.write(IdentityFiles.USERS, user.getName(), user.build());
+            files.write(RecordKind.USERS, user.getName(), user.build());
             return user.build();
         });
     }
@@ -123,20 +116,6 @@ public final class UserCommands {
                 user.getCredentialsList().stream().map(Credential::getAccessKey).toList());
     }
 
-    /**
-     * Rejects an access key that belongs to another user.
-     *
-     * @param owner the one user who may already have the key
-     */
-    static void requireUnusedKey(IdentityFiles files, String key, String owner) throws CommandException, IOException {
-        for (String name : files.names(IdentityFiles.USERS)) {
-            boolean isTaken = !name.equals(owner)
-                    && required(files, name).getCredentialsList().stream()
-                            .anyMatch(credential -> credential.getAccessKey().equals(key));
-            if (isTaken) throw new CommandException("access key " + key + " already belongs to " + name);
-        }
-    }
-
     private static void print(CommandRun run, String user, Credential key) {
         run.json(Map.of("name", user, "accessKey", key.getAccessKey()));
         run.err().println("secret key: " + key.getSecretKey());
@@ -146,11 +125,9 @@ public final class UserCommands {
         String name = run.required("name");
         Credential key = AccessKeyGenerator.of(run);
         IdentityChanges.apply(run.admin(), files -> {
-            if (files.text(IdentityFiles.USERS, name).isPresent())
-                throw new CommandException("user " + name + " already exists");
-            requireUnusedKey(files, key.getAccessKey(), "");
-            files.write(
-                    IdentityFiles.USERS,
+            files.requireUnusedKey(key.getAccessKey(), "");
+            files.create(
+                    RecordKind.USERS,
                     name,
                     Identity.newBuilder().setName(name).addCredentials(key).build());
         });
@@ -159,8 +136,9 @@ public final class UserCommands {
 
     private static void list(CommandRun run) throws CommandException, IOException {
         IdentityFiles files = files(run);
-        List<Map<String, Object>> users = new ArrayList<>();
-        for (String name : files.names(IdentityFiles.USERS)) users.add(describe(required(files, name)));
+        List<Map<String, Object>> users = files.all(RecordKind.USERS).values().stream()
+                .map(UserCommands::describe)
+                .toList();
         if (run.wantsJson()) run.json(users);
         else
             users.forEach(user -> run.out()
@@ -170,41 +148,13 @@ public final class UserCommands {
     }
 
     private static void delete(CommandRun run) throws CommandException, IOException {
-        IdentityChanges.apply(run.admin(), files -> delete(files, run.required("name")));
-    }
-
-    /**
-     * Deletes a user, along with its service accounts and group memberships, so that a future user with the same name
-     * does not inherit them.
-     */
-    static void delete(IdentityChanges files, String name) throws CommandException, IOException {
-        // Delete the user's service accounts, which would otherwise inherit the permissions of a future user with this
-        // name.
-        for (String id : files.names(IdentityFiles.SERVICE_ACCOUNTS)) {
-            ServiceAccount.Builder account = ServiceAccount.newBuilder();
-            boolean belongsToUser = files.read(IdentityFiles.SERVICE_ACCOUNTS, id, account)
-                    && account.getParentUser().equals(name);
-            if (belongsToUser) files.delete(IdentityFiles.SERVICE_ACCOUNTS, id);
-        }
-        files.delete(IdentityFiles.USERS, name);
-        for (String group : files.names(IdentityFiles.GROUPS)) {
-            Group.Builder changed = Group.newBuilder();
-            if (!files.read(IdentityFiles.GROUPS, group, changed)
-                    || !changed.getMembersList().contains(name)) continue;
-            List<String> remaining = changed.getMembersList().stream()
-                    .filter(member -> !member.equals(name))
-                    .toList();
-            files.write(
-                    IdentityFiles.GROUPS,
-                    group,
-                    changed.clearMembers().addAllMembers(remaining).build());
-        }
+        IdentityChanges.apply(run.admin(), files -> files.delete(RecordKind.USERS, run.required("name")));
     }
 
     private static void createKey(CommandRun run) throws CommandException, IOException {
         Credential key = AccessKeyGenerator.of(run);
         change(run, "user", (files, user) -> {
-            requireUnusedKey(files, key.getAccessKey(), "");
+            files.requireUnusedKey(key.getAccessKey(), "");
             user.addCredentials(key);
         });
         print(run, run.required("user"), key);

@@ -8,7 +8,6 @@ import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.master.RaftAddServerRequest;
-import dev.kelpfs.wire.master.RaftLeadershipTransferRequest;
 import dev.kelpfs.wire.master.RaftRemoveServerRequest;
 import java.time.Duration;
 import java.util.List;
@@ -86,17 +85,9 @@ public final class RaftCommands {
                 .setForce(true)
                 .build();
         MasterRpc masters = run.admin().masters();
-        if (RaftMembers.fetch(masters).isLeader(requestedMaster)) transferLeadership(masters);
+        if (RaftMembers.fetch(masters).isLeader(requestedMaster)) masters.transferLeadership("", "");
         masters.callLeader("removing master " + requestedMaster, TIMEOUT, stub -> stub.raftRemoveServer(request));
         RaftMembers.fetch(masters).print(run.out());
-    }
-
-    /** Transfers leadership before the leader is removed, so that the cluster does not have to wait for an election. */
-    private static void transferLeadership(MasterRpc masters) throws ServerCallException {
-        masters.callLeader(
-                "leadership transfer",
-                TIMEOUT,
-                stub -> stub.raftLeadershipTransfer(RaftLeadershipTransferRequest.getDefaultInstance()));
     }
 
     private static void transferLeader(CommandRun run) throws CommandException, ServerCallException {

@@ -1,6 +1,7 @@
 package dev.kelpfs.shell.remote;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.filerclient.EntryEdits;

@@ -2,21 +2,18 @@ package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
-import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.admin.files.FileRewrites;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.UpdateEntryRequest;
-import dev.kelpfs.wire.filer.WriteCondition;
-import dev.kelpfs.wire.filer.WriteCondition.Clause;
-import dev.kelpfs.wire.filer.WriteCondition.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The {@code remote.*} commands. The longer ones have their own files. */
 public final class RemoteCommands {
@@ -148,8 +145,12 @@ public final class RemoteCommands {
                         localOnly[0]++;
                         return;
                     }
-                    directory.filer().update(request(parent, file));
-                    freed[0]++;
+                    if (FileRewrites.apply(
+                            directory.filer(),
+                            List.of(RemoteMounts.SIGNATURE),
+                            parent,
+                            file,
+                            current -> evicted(current, file))) freed[0]++;
                 });
             }
             if (localOnly[0] > 0) {
@@ -163,24 +164,13 @@ public final class RemoteCommands {
         });
     }
 
-    /** Builds the eviction request, which is rejected if the file was modified after it was listed. */
-    private static UpdateEntryRequest request(String directory, Entry file) {
-        Entry evicted = file.toBuilder()
+    /** Returns the file without its cached content, unless it was modified after it was listed. */
+    private static Optional<Entry> evicted(Entry file, Entry listed) {
+        if (!MetadataRule.isUnchanged(file) || !file.getRemoteEntry().equals(listed.getRemoteEntry()))
+            return Optional.empty();
+        return Optional.of(file.toBuilder()
                 .clearChunks()
                 .setRemoteEntry(file.getRemoteEntry().toBuilder().setLastLocalSyncTsNs(0))
-                .build();
-        Clause unchanged = Clause.newBuilder()
-                .setKind(Kind.IF_UNMODIFIED_SINCE)
-                .setUnixTime(file.getAttributes().getMtime())
-                .build();
-        // The modification time has a resolution of one second, so compare the chunks as well.
-        Clause.Builder sameData = Clause.newBuilder().setKind(Kind.IF_CHUNKS_EQUAL);
-        file.getChunksList().forEach(chunk -> ChunkIds.of(chunk).ifPresent(id -> sameData.addFids(id.toString())));
-        return UpdateEntryRequest.newBuilder()
-                .setDirectory(directory)
-                .setEntry(evicted)
-                .setCondition(WriteCondition.newBuilder().addClauses(unchanged).addClauses(sameData))
-                .addSignatures(RemoteMounts.SIGNATURE)
-                .build();
+                .build());
     }
 }

@@ -2,13 +2,12 @@ package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
-import dev.kelpfs.entry.EntryName;
+import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.RemoteEntry;
@@ -164,10 +163,10 @@ final class RemoteMountCommand {
                 .setAttributes(attributes)
                 .setRemoteEntry(RemoteEntry.newBuilder().setStorageName(storage))
                 .build();
-        filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(EntryName.of(path).directory())
-                .setEntry(directory)
-                .build());
+        new EntryEdits(filer).apply(path, entries -> {
+            if (entries.find(path).isEmpty()) entries.put(path, directory);
+            return path;
+        });
     }
 
     private static RemoteStorageLocation location(String text) throws CommandException {

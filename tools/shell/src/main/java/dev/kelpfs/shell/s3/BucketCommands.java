@@ -135,7 +135,7 @@ public final class BucketCommands {
     }
 
     private static Buckets.Change ownerChange(CommandRun run, String owner) throws CommandException, IOException {
-        return Buckets.ownedBy(owner, new IdentityFiles(run.admin().filer().client()).account(owner, run));
+        return Buckets.ownedBy(owner, IdentityFiles.of(run.admin()).account(owner, run));
     }
 
     private static void enableLock(Entry.Builder bucket) {

@@ -1,10 +1,10 @@
 package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.PastChanges;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.repair.orphan.ReferencedFiles;
-import dev.kelpfs.shell.fs.ChangedEntries;
 import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
@@ -41,7 +41,7 @@ final class FilerReferences {
             throw new IOException("this filer does not report its latest change timestamp, which volume.fsck requires");
         }
         new EntryWalk(filer).below("/", (directory, entry) -> add(entry));
-        ChangedEntries.visit(filer, start, (directory, entry) -> add(entry));
+        PastChanges.entries(filer, start, (directory, entry) -> add(entry));
         return files;
     }
 

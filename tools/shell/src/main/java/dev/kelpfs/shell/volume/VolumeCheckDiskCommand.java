@@ -6,7 +6,6 @@ import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
-import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.shell.command.CommandRun;
@@ -86,9 +85,7 @@ final class VolumeCheckDiskCommand {
                             volume,
                             current -> reconciler.reconcile(
                                     current.id(),
-                                    current.servers().stream()
-                                            .map(StorageServer::address)
-                                            .toList(),
+                                    current.addresses(),
                                     apply ? ReplicaReconciler.Mode.RECONCILE : ReplicaReconciler.Mode.COMPARE))
                     .map(result -> new Row(volume.id().value(), result.equal(), result.text()));
         } catch (StepFailedException e) {

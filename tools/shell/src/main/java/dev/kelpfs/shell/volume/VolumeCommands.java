@@ -347,9 +347,7 @@ public final class VolumeCommands {
                             run.admin().channels(), run.admin().random())
                     .reconcile(
                             volume.id(),
-                            volume.servers().stream()
-                                    .map(StorageServer::address)
-                                    .toList(),
+                            volume.addresses(),
                             apply ? ReplicaReconciler.Mode.UNION : ReplicaReconciler.Mode.COMPARE);
             run.out().println(result.text());
             if (apply && !result.equal())

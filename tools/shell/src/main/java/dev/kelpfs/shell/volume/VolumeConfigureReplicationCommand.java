@@ -53,7 +53,7 @@ final class VolumeConfigureReplicationCommand {
         List<String> failures = new ArrayList<>();
         for (ReplicatedVolume volume : volumes) {
             for (StorageServer server : volume.servers()) {
-                if (!run.holdsLock()) throw new CommandException(run.lockLost());
+                run.requireLock();
                 VolumeConfigureRequest request = VolumeConfigureRequest.newBuilder()
                         .setVolumeId(volume.id().bits())
                         .setReplication(changed)

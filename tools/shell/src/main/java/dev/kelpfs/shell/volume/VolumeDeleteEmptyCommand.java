@@ -69,7 +69,7 @@ final class VolumeDeleteEmptyCommand {
                 .setOnlyEmpty(true)
                 .build();
         for (VolumeReplica replica : volume.replicas()) {
-            if (!run.holdsLock()) throw new CommandException(run.lockLost());
+            run.requireLock();
             try {
                 run.admin()
                         .servers()

@@ -4,6 +4,7 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.admin.health.OfflineFiler;
 import dev.kelpfs.admin.volume.CollectionTotals;
+import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.filerclient.FilerClient;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 
 /** The {@code volume.fsck} command. */
 final class VolumeFsckCommand {
@@ -200,7 +202,7 @@ final class VolumeFsckCommand {
         };
         try (Progress progress = run.progress("checking", "chunks")
                 .withTotal(CollectionTotals.files(run.admin().masters().cluster()), 0)) {
-            new FileVerification(filer, new ChunkCheck(run.session()))
+            new FileVerification(filer, new ChunkCheck(run.admin()))
                     .below("/", entry -> true, report.countedBy(progress));
         }
         if (!json) run.out().println("checked " + count[0] + " files, " + count[1] + " with missing data");
@@ -225,15 +227,10 @@ final class VolumeFsckCommand {
             if (all.stream().noneMatch(volume -> volume.id().value() == id))
                 throw new CommandException("volume " + id + " not found");
         }
-        String collection = run.flags().text("collection");
-        if (!collection.isEmpty()) {
-            KnownCollections.requireMatch(
-                    run, collection, name -> name.equals(collection.equals("_default") ? "" : collection));
-        }
+        Predicate<CollectionName> collections = KnownCollections.selected(run, "");
         return all.stream()
                 .filter(volume -> ids.isEmpty() || ids.contains(volume.id().value()))
-                .filter(volume -> collection.isEmpty()
-                        || volume.collection().text().equals(collection.equals("_default") ? "" : collection))
+                .filter(volume -> collections.test(volume.collection()))
                 .toList();
     }
 }

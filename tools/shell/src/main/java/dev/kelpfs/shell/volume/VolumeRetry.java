@@ -1,16 +1,13 @@
 package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.admin.client.ServerCallException;
-import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.rpc.ErrorCode;
-import dev.kelpfs.rpc.SeaweedErrors;
 import dev.kelpfs.shell.command.CommandRun;
-import dev.kelpfs.wire.master.LookupVolumeRequest;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /** Runs an operation on a volume that may have been moved or deleted since the command fetched the cluster state. */
@@ -48,26 +45,12 @@ final class VolumeRetry {
                 Optional<ReplicatedVolume> latest =
                         run.admin().masters().cluster().volume(volume.id());
                 if (latest.isPresent()) current = latest.get();
-                else if (isDeleted(run, volume.id())) return Optional.empty();
+                else if (!run.admin()
+                        .masters()
+                        .deleted(List.of(volume.id().value()))
+                        .isEmpty()) return Optional.empty();
                 else throw e;
             }
         }
-    }
-
-    /**
-     * Returns whether the master reports that the volume does not exist. A volume whose servers are merely offline does
-     * not count as deleted.
-     */
-    private static boolean isDeleted(CommandRun run, VolumeId volume) throws ServerCallException {
-        LookupVolumeRequest request = LookupVolumeRequest.newBuilder()
-                .addVolumeOrFileIds(volume.toString())
-                .build();
-        return run
-                .admin()
-                .masters()
-                .callLeader("lookup of volume " + volume, MasterRpc.SHORT_TIMEOUT, stub -> stub.lookupVolume(request))
-                .getVolumeIdLocationsList()
-                .stream()
-                .allMatch(found -> found.getLocationsCount() == 0 && SeaweedErrors.isUnknownVolume(found.getError()));
     }
 }

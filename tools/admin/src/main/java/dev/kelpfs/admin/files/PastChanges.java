@@ -1,4 +1,4 @@
-package dev.kelpfs.admin.backup;
+package dev.kelpfs.admin.files;
 
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerClient;
@@ -9,12 +9,12 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** Reads a filer's change log up to the present. */
-final class PastChanges {
+public final class PastChanges {
     private PastChanges() {}
 
     /** Callback for each change. */
     @FunctionalInterface
-    interface Visitor {
+    public interface Visitor {
         void visit(Change change) throws IOException;
     }
 
@@ -25,12 +25,12 @@ final class PastChanges {
      *     which case nothing is visited
      * @return the change log timestamp up to which the log was read
      */
-    static long visit(FilerClient filer, long nanos, Visitor visitor) throws IOException {
+    public static long visit(FilerClient filer, long nanos, Visitor visitor) throws IOException {
         long until = filer.latestChangeNanos();
         if (nanos == 0 || until <= nanos) return nanos;
         // Omit the client id, because the filer may not have noticed yet that the previous stream ended.
         SubscribeMetadataRequest request = SubscribeMetadataRequest.newBuilder()
-                .setClientName("cluster.backup")
+                .setClientName("admin")
                 .setPathPrefix("/")
                 .setSinceNs(nanos)
                 .setUntilNs(until)
@@ -42,5 +42,16 @@ final class PastChanges {
             }
         }
         return until;
+    }
+
+    /** Like {@link #visit}, but visits the entries that were created or modified. */
+    public static void entries(FilerClient filer, long nanos, EntryWalk.Visitor visitor) throws IOException {
+        visit(filer, nanos, change -> {
+            if (change.after().isEmpty()) return;
+            String path = change.after().get().path();
+            visitor.visit(
+                    path.substring(0, Math.max(1, path.lastIndexOf('/'))),
+                    change.after().get().entry());
+        });
     }
 }
