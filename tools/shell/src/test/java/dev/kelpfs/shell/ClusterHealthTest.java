@@ -302,4 +302,12 @@ class ClusterHealthTest {
         cluster.health.report = Optional.of(HEALTHY.toBuilder().setLeads(false).build());
         assertThat(cluster.masters().leader().host()).isEqualTo("localhost");
     }
+
+    @Test
+    void exhaustedVolumeSlotsFailCheck() throws Exception {
+        cluster.master.volumes.add(FakeMaster.volume(3, "").build());
+        cluster.master.maxVolumes = 1;
+        assertThat(cluster.shell("cluster.check")).isFalse();
+        assertThat(cluster.out()).contains("all 1 volume slots on disks of type hdd are in use");
+    }
 }

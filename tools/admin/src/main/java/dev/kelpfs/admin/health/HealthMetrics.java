@@ -72,12 +72,21 @@ public final class HealthMetrics implements MultiCollector {
 
     private synchronized Thread start() {
         if (running == null || !running.isAlive()) {
-            long startNanos = ticker.nanos();
-            running = Thread.ofVirtual()
-                    .name("kelp-health-check")
-                    .start(() -> last = new Result(Health.check(masters, ""), startNanos));
+
+            running = Thread.ofVirtual().name("kelp-health-check").start(this::check);
         }
         return running;
+    }
+
+    private void check() {
+        long startNanos = ticker.nanos();
+        try {
+            last = new Result(Health.check(masters, ""), startNanos);
+        } catch (RuntimeException e) {
+            // Export nothing, since the previous result may no longer be true.
+            last = null;
+            LOG.error("the health check failed", e);
+        }
     }
 
     private static GaugeSnapshot gauge(String name, String help, long value) {

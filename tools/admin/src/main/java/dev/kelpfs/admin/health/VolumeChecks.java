@@ -37,6 +37,10 @@ public final class VolumeChecks {
             if (max == 0)
                 problems.add(Check.CAPACITY.warning(
                         "disks of type " + type.readable() + " have no volume slots (the maximum is 0); see -max"));
+            else if (cluster.servers().stream()
+                    .allMatch(server -> server.slots(type).free() == 0))
+                problems.add(Check.CAPACITY.warning("all " + max + " volume slots on disks of type " + type.readable()
+                        + " are in use, so new buckets and collections cannot store data; raise -max, or add a disk"));
         });
         if (hasFilers && slots.getOrDefault(DiskType.HDD, 0L) == 0)
             problems.add(Check.CAPACITY.warning("no volume slots on hdd disks, which filers need for their logs"));

@@ -6,6 +6,7 @@ import dev.kelpfs.admin.client.ServerCallException;
 import dev.kelpfs.admin.health.VolumeChecks;
 import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.admin.volume.PlannedSteps;
+import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.repair.cluster.ClusterView;
@@ -286,12 +287,9 @@ public final class VolumeCommands {
     }
 
     private static void balance(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
-        String collection = run.flags().text("collection");
-        Predicate<String> selected = name ->
-                collection.equals(ALL_COLLECTIONS) || name.equals(collection.equals("_default") ? "" : collection);
-        if (!collection.equals(ALL_COLLECTIONS)) KnownCollections.requireMatch(run, collection, selected);
-        PlannedSteps.Planner planner = cluster -> MovePlanner.balance(
-                cluster, volume -> selected.test(volume.collection().text()));
+        Predicate<CollectionName> selected = KnownCollections.selected(run, ALL_COLLECTIONS);
+        PlannedSteps.Planner planner =
+                cluster -> MovePlanner.balance(cluster, volume -> selected.test(volume.collection()));
 
         int parallelMoves = Math.clamp(run.flags().integer("maxParallelization"), 1, MAX_CONCURRENT);
         Plans.run(
