@@ -49,7 +49,9 @@ public record EntryEdits(FilerClient filer, List<Integer> signatures) {
         try {
             return filer.conditionally().transact(List.of(locked), signatures, transaction -> {
                 try {
-                    return edit.apply(new Locked(transaction));
+// The lock is certain to be held only after the first response, and the edit may begin with a listing.
+transaction.find(locked);
+return edit.apply(new Locked(transaction));
                 } catch (IOException | RuntimeException e) {
                     throw e;
                 } catch (Exception e) {
