@@ -49,9 +49,10 @@ public record EntryEdits(FilerClient filer, List<Integer> signatures) {
         try {
             return filer.conditionally().transact(List.of(locked), signatures, transaction -> {
                 try {
-// The lock is certain to be held only after the first response, and the edit may begin with a listing.
-transaction.find(locked);
-return edit.apply(new Locked(transaction));
+                    // The lock is certain to be held only after the first response, and the edit may begin with a
+                    // listing.
+                    transaction.find(locked);
+                    return edit.apply(new Locked(transaction));
                 } catch (IOException | RuntimeException e) {
                     throw e;
                 } catch (Exception e) {

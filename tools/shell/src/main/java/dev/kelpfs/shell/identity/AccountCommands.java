@@ -5,7 +5,6 @@ import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.admin.iam.IdentityChanges;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.Principal;

@@ -1,7 +1,6 @@
 package dev.kelpfs.shell.remote;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.filerclient.EntryEdits;

@@ -2,6 +2,7 @@ package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
