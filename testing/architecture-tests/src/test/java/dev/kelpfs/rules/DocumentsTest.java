@@ -154,7 +154,10 @@ class DocumentsTest {
 
     @Test
     void architectureMatchesCode() throws IOException {
-        String text = text(ROOT.resolve("ARCHITECTURE.md"));
+        StringBuilder pages = new StringBuilder(text(ROOT.resolve("ARCHITECTURE.md")));
+        for (String note : List.of("modules", "volumes", "masters", "filer", "decisions"))
+            pages.append(text(ROOT.resolve("docs/design/" + note + ".md")));
+        String text = pages.toString();
         List<String> types = TYPE.matcher(text)
                 .results()
                 .map(name -> name.group(1))
@@ -164,12 +167,12 @@ class DocumentsTest {
         assertThat(types.stream()
                         .filter(name ->
                                 COMMENTS.keySet().stream().noneMatch(file -> file.endsWith("/" + name + ".java"))))
-                .as("types in ARCHITECTURE.md that do not exist; rename them there too")
+                .as("types in ARCHITECTURE.md or docs/design that do not exist; rename them there too")
                 .isEmpty();
         assertThat(SourceTree.modules().stream()
                         .map(module -> "| `" + module.getFileName() + "` |")
                         .filter(row -> !text.contains(row)))
-                .as("modules without a row in ARCHITECTURE.md")
+                .as("modules without a row in docs/design/modules.md")
                 .isEmpty();
     }
 

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * Enforces the allowed dependencies between modules. The table mirrors ARCHITECTURE.md; to add a dependency, update
+ * Enforces the allowed dependencies between modules. The table mirrors docs/design/modules.md; to add a dependency, update
  * both and explain why.
  */
 class ModuleDependenciesTest {
@@ -320,7 +320,7 @@ class ModuleDependenciesTest {
         ProductionClasses.ALL.forEach(type -> modules.add(moduleOf(type)));
 
         assertThat(ALLOWED_DEPENDENCIES.keySet())
-                .as("declare a new module's allowed dependencies here and in ARCHITECTURE.md")
+                .as("declare a new module's allowed dependencies here and in docs/design/modules.md")
                 .containsAll(modules);
         assertThat(modules)
                 .as("modules found; too few means that this test checks nothing")
