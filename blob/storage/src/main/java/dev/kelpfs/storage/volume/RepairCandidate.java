@@ -10,8 +10,10 @@ import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.storage.needle.NeedleHeader;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.needle.RawRecord;
+import dev.kelpfs.storage.needle.RecordVersion;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 
@@ -27,6 +29,11 @@ import java.util.zip.CRC32C;
  */
 record RepairCandidate(FileGeneration local, long idxEnd, long keyBits, long entry, RawRecord record) {
     private static final int PIECE_BYTES = 64 << 10;
+
+    /** Append times outside these bounds are taken for garbage. */
+    private static final Duration MAX_SKEW = Duration.ofDays(1);
+
+    private static final Duration MAX_OVERWRITE_AGE = Duration.ofDays(3650);
 
     /** Returns whether the local record is corrupt or unreadable. */
     boolean isNeeded() throws IOException {
@@ -56,7 +63,7 @@ record RepairCandidate(FileGeneration local, long idxEnd, long keyBits, long ent
                 && computed.isPresent()
                 && NeedleChecksum.matches(stored.getAsInt(), computed.getAsInt())) return false;
         // A lost sector can take both the data and the checksum with it.
-        return !hasIntactTail() && !matchesOlderRecord();
+        return !hasIntactTail() && !hasLaterAppendTime(stored) && !matchesOlderRecord();
     }
 
     private boolean matches(OptionalInt checksum) {
@@ -98,6 +105,16 @@ record RepairCandidate(FileGeneration local, long idxEnd, long keyBits, long ent
         } catch (CorruptRecordException | DeviceErrorException e) {
             return false;
         }
+    }
+
+    /** Returns whether the end of the record survives, even if its header does not, and could be that of an overwrite. */
+    private boolean hasLaterAppendTime(OptionalInt storedChecksum) throws IOException {
+        if (local.version != RecordVersion.V3 || storedChecksum.orElse(0) == 0) return false;
+        ByteBuffer time = ByteBuffer.allocate(Long.BYTES);
+        long checksumAt = IndexEntry.offset(entry) + NeedleHeader.BYTES + IndexEntry.bodyBytes(entry);
+        if (!read(time, checksumAt + Integer.BYTES)) return false;
+        long laterNanos = time.getLong(0) - record.metadata().appendEpochNanos();
+        return laterNanos > -MAX_SKEW.toNanos() && laterNanos < MAX_OVERWRITE_AGE.toNanos();
     }
 
     private boolean matchesOlderRecord() throws IOException {

@@ -40,6 +40,13 @@ class RecordRepairTest {
     }
 
     @Test
+    void rejectsStaleVersionIfOnlyTheStartOfTheRecordIsLost() throws IOException {
+        Volume volume = corruptVolume(record -> Arrays.fill(record, 0, DATA_AT + 4, (byte) 0), NEW);
+        assertThat(restore(volume, OLD)).isEmpty();
+        assertRepairs(volume);
+    }
+
+    @Test
     void rejectsOverwrittenVersionIfChecksumIsLostToo() throws IOException {
         Volume volume = corruptVolume(record -> Arrays.fill(record, (byte) 0), OLD, NEW);
         assertThat(restore(volume, OLD)).isEmpty();

@@ -105,7 +105,8 @@ final class Volumes {
     /** Returns the record that another replica would store for this draft. */
     static RawRecord raw(RecordVersion version, NeedleDraft draft) throws CorruptRecordException {
         ByteBuffer bytes = ByteBuffer.allocate((int) version.recordBytes(draft.bodyBytes(version)));
-        for (ByteBuffer piece : new RecordEncoder(version).encode(draft, draft.cookie(), 1)) bytes.put(piece);
+        for (ByteBuffer piece : new RecordEncoder(version).encode(draft, draft.cookie(), 1_700_000_000_000_000_000L))
+            bytes.put(piece);
         return RawRecord.of(bytes.flip(), version, draft.bodyBytes(version), Path.of("copy"), 0);
     }
 
