@@ -44,6 +44,8 @@ public interface ChunkStore {
     static ExpectedChunk expected(FileChunk chunk) {
         // The size of these chunks is not that of their files. They fail to decrypt or parse if they are misread.
         if (chunk.getIsChunkManifest() || !chunk.getCipherKey().isEmpty()) return ExpectedChunk.UNKNOWN;
+        // A truncated chunk has no ETag. Its size may equal that of the gzip that a server stored without being asked.
+        if (chunk.getETag().isEmpty() && !chunk.getIsCompressed()) return ExpectedChunk.UNKNOWN;
         return new ExpectedChunk(chunk.getSize(), chunk.getIsCompressed());
     }
 
