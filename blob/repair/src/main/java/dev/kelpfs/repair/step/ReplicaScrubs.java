@@ -73,6 +73,8 @@ record ReplicaScrubs(VolumeServers servers, VolumeId volume) {
                 .build();
         ScrubVolumeResponse found = servers.invoke(
                 "scrub volume " + volume, server, VolumeServers.LONG_TIMEOUT, stub -> stub.scrubVolume(request));
+        if (found.getTotalVolumes() == 0)
+            throw new StepFailedException("volume " + volume + " was unmounted from " + server + " during its scrub");
         if (found.getBrokenVolumeIdsCount() == 0) return Optional.of(new TreeSet<>());
         // No file was read, so the index is unreadable.
         if (found.getTotalFiles() == 0) return Optional.empty();

@@ -121,10 +121,18 @@ public final class ScrubRpcs {
     /** Scrubs one volume and returns whether it is corrupt. */
     private boolean scrub(Volume volume, ScrubDepth depth, BooleanSupplier cancelled, Findings findings)
             throws StatusException {
+        return scrub(volume, depth, cancelled, findings, true);
+    }
+
+    private boolean scrub(
+            Volume volume, ScrubDepth depth, BooleanSupplier cancelled, Findings findings, boolean isFirstPass)
+            throws StatusException {
         ScrubResult result;
         try {
             result = scrub.run(volume, depth, bytesPerSecond, cancelled);
         } catch (IOException e) {
+            // The findings so far would look complete.
+            if (!isFirstPass) throw failed("scrub of volume " + volume.id() + " was aborted: " + e.getMessage());
             result = new ScrubResult.Scrubbed(0, 1, List.of(String.valueOf(e.getMessage())), List.of());
         }
         return switch (result) {
@@ -133,12 +141,16 @@ public final class ScrubRpcs {
                 int healed = healing.heal(volume, scrubbed.corruptKeys());
                 if (healed > 0)
                     findings.detail("volume " + volume.id() + ": restored " + healed + " files from other replicas");
-                // Only the first corrupt files were reported, so continue for as long as all of them can be repaired.
-                if (healed == ScrubResult.MAX_KEYS) scrub(volume, depth, cancelled, findings);
+                // Only the first corrupt files were reported, so continue for as long as some can be repaired.
+                if (healed > 0 && scrubbed.corruptKeys().size() == ScrubResult.MAX_KEYS)
+                    scrub(volume, depth, cancelled, findings, false);
                 yield scrubbed.problems() > 0;
             }
             // The volume was moved or deleted during the scrub.
-            case ScrubResult.Unmounted _ -> false;
+            case ScrubResult.Unmounted _ -> {
+                if (isFirstPass) yield false;
+                throw failed("volume " + volume.id() + " was unmounted during its scrub");
+            }
             case ScrubResult.Cancelled _ ->
                 throw Status.CANCELLED
                         .withDescription("scrub cancelled at volume " + volume.id())
