@@ -390,10 +390,9 @@ public final class Store implements AutoCloseable {
             return new DeleteVolumeResult.NotFound();
         }
         // Check under the volume's write lock, or a concurrent write could be acknowledged and then deleted.
-        if (onlyEmpty && !mounted.unmountIf(stats -> stats.files() <= stats.deleted())) {
-            VolumeStats stats = mounted.stats();
-            return new DeleteVolumeResult.NotEmpty(Math.max(0, stats.files() - stats.deleted()));
-        }
+        // The counters cannot tell, because they include deletions of files that never were in the volume.
+        if (onlyEmpty && !mounted.unmountIf(_ -> mounted.isEmpty()))
+            return new DeleteVolumeResult.NotEmpty(mounted.digest().files());
         incoming.deleted(name -> name.id().equals(id));
         serving.remove(id);
         for (DataDirectory directory : directories) {

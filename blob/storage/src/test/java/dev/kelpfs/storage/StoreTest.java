@@ -12,10 +12,12 @@ import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.disk.LockHeldException;
 import dev.kelpfs.disk.memory.MemoryDisk;
+import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.needle.NeedleDraft;
 import dev.kelpfs.storage.volume.AppendResult;
 import dev.kelpfs.storage.volume.DeleteResult;
@@ -204,6 +206,35 @@ class StoreTest {
         assertThat(store.delete(id, false)).isInstanceOf(DeleteVolumeResult.NotFound.class);
         assertThat(disk.list(ONE)).containsExactly(".kelp-volume.lock", "vol_dir.uuid");
         assertThat(allocate(1).find(new NeedleKey(11))).isInstanceOf(FindResult.Missing.class);
+    }
+
+    @Test
+    void volumeWithMoreDeletionsThanFilesIsNotEmpty() throws Exception {
+        VolumeId id = new VolumeId(1);
+        Volume volume = allocate(1);
+        put(volume, 11);
+        put(volume, 12);
+        volume.delete(new NeedleKey(12), Optional.empty(), Durability.PROCESS_DEATH);
+        store.unmount(id);
+        // A vacuum in SeaweedFS can leave the deletion of a file without the file.
+        try (DiskFile idx = disk.open(ONE.resolve("1.idx"), Disk.Open.READ_WRITE)) {
+            ByteBuffer deletion = ByteBuffer.allocate(IndexRow.BYTES);
+            idx.read(deletion, idx.size() - IndexRow.BYTES);
+            idx.write(deletion.flip(), idx.size());
+        }
+        store.mount(id);
+
+        assertThat(store.volume(id).orElseThrow().stats().deleted()).isEqualTo(2);
+        assertThat(store.delete(id, true)).isEqualTo(new DeleteVolumeResult.NotEmpty(1));
+    }
+
+    @Test
+    void volumeKnowsWhetherItHasUnsyncedWrites() throws Exception {
+        Volume volume = allocate(1);
+        put(volume, 11);
+        assertThat(volume.hasUnsyncedWrites()).isTrue();
+        volume.sync();
+        assertThat(volume.hasUnsyncedWrites()).isFalse();
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.kelpfs.volume;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.storage.Store;
+import dev.kelpfs.storage.volume.Volume;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,6 +25,9 @@ final class DiskMaintenance implements AutoCloseable {
      */
     private static final int MISSING_CHECK_PERIOD = 2;
 
+    /** Bounds the writes that recovery from a crash may take for lost in a power failure, rather than for corrupt. */
+    private static final Duration SYNC_INTERVAL = Duration.ofSeconds(30);
+
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final Store store;
@@ -31,6 +35,7 @@ final class DiskMaintenance implements AutoCloseable {
     private final MissingVolumes missing;
     private final FullDiskVacuum fullDisks;
     private final PeriodicTask task;
+    private final PeriodicTask syncs;
     /** The current period within the cycle. Confined to the task's thread, as is {@code vacuumThread}. */
     private int period;
     /**
@@ -52,6 +57,13 @@ final class DiskMaintenance implements AutoCloseable {
                         PERIOD,
                         this::check)
                 .withoutInterrupts();
+        this.syncs = new PeriodicTask(
+                        "volume sync",
+                        Thread.ofVirtual().name("kelp-volume-sync").factory(),
+                        ticker,
+                        SYNC_INTERVAL,
+                        this::syncVolumes)
+                .withoutInterrupts();
     }
 
     /**
@@ -63,12 +75,14 @@ final class DiskMaintenance implements AutoCloseable {
             Store store, Runnable volumesChanged, MissingVolumes missing, FullDiskVacuum fullDisks, Ticker ticker) {
         DiskMaintenance housekeeping = new DiskMaintenance(store, volumesChanged, missing, fullDisks, ticker);
         housekeeping.task.start();
+        housekeeping.syncs.start();
         return housekeeping;
     }
 
     @Override
     public void close() {
         task.close();
+        syncs.close();
         try {
             if (vacuumThread.isPresent()) vacuumThread.get().join(STOP_TIMEOUT);
         } catch (InterruptedException e) {
@@ -83,6 +97,17 @@ final class DiskMaintenance implements AutoCloseable {
         if (period == PERIODS_PER_VACUUM && vacuumThread.filter(Thread::isAlive).isEmpty() && fullDisks.isNeeded()) {
             vacuumThread = Optional.of(
                     Thread.ofPlatform().name("kelp-full-disk").daemon().start(() -> fullDisks.run(task::isClosed)));
+        }
+    }
+
+    private void syncVolumes() {
+        for (Volume volume : store.volumes()) {
+            try {
+                if (!syncs.isClosed() && volume.hasUnsyncedWrites()) volume.sync();
+            } catch (IOException e) {
+                // The volume has reported the failure, or was unmounted.
+                LOG.debug("failed to sync {}: {}", volume, e.getMessage());
+            }
         }
     }
 

@@ -150,6 +150,17 @@ public final class SyncPoints {
             this.isTracked = isTracked;
         }
 
+        /** Returns whether the recorded point differs from the end of the volume. */
+        boolean isBefore(Point end) {
+            lock.lock();
+            try {
+                Slot slot = isTracked ? slots.get(id) : null;
+                return slot != null && !slot.point.equals(end);
+            } finally {
+                lock.unlock();
+            }
+        }
+
         /** Records a sync. Ignores a sync of files that a vacuum has replaced. */
         void advance(Point point) {
             update(() -> {

@@ -165,6 +165,16 @@ public final class Volume {
                 generation == null ? 0 : generation.revision);
     }
 
+    /** Returns whether the volume certainly has no live files. The index of a corrupt volume may be incomplete. */
+    public boolean isEmpty() {
+        return digest().files() == 0 && !readOnly().has(ReadOnlyCause.CORRUPT);
+    }
+
+    /** Returns whether anything was appended since the last sync. */
+    public boolean hasUnsyncedWrites() {
+        return syncPoint.isBefore(writer.log().syncPoint());
+    }
+
     /** Returns a digest of the current content, for comparison with other replicas. Never blocks. */
     public VolumeDigest digest() {
         return writer.digest();
