@@ -16,7 +16,7 @@ import java.util.concurrent.LinkedBlockingDeque;
  *
  * <p>Source: docs/protocol/filer.md, Change ids.
  */
-final class ChangeSessions {
+public final class ChangeSessions {
     private static final int SESSION_BYTES = 16;
     private static final int MAX_IDLE = 1024;
 
@@ -31,13 +31,13 @@ final class ChangeSessions {
     private final SecureRandom random = new SecureRandom();
     private final BlockingDeque<Session> idle = new LinkedBlockingDeque<>(MAX_IDLE);
 
-    ChangeSessions(Ticker ticker, InstantSource clock) {
+    public ChangeSessions(Ticker ticker, InstantSource clock) {
         this.ticker = ticker;
         this.clock = clock;
     }
 
     /** A session with a change in flight. Not thread-safe. */
-    final class Session {
+    public final class Session {
         private final ByteString name;
         private final long startNanos = ticker.nanos();
         private final Instant start = clock.instant();
@@ -49,12 +49,12 @@ final class ChangeSessions {
             this.name = ByteString.copyFrom(bytes);
         }
 
-        ChangeId id() {
+        public ChangeId id() {
             return ChangeId.newBuilder().setSession(name).setSequence(sequence).build();
         }
 
         /** Returns whether a missing receipt still proves that the change was not committed. */
-        boolean isResolvable() {
+        public boolean isResolvable() {
             return isYoungerThan(RESOLVABLE);
         }
 
@@ -65,13 +65,13 @@ final class ChangeSessions {
         }
 
         /** Makes the session available for another change. The filer must be done with the current one. */
-        void release() {
+        public void release() {
             idle.offerFirst(this);
         }
     }
 
     /** Returns a session whose id is that of a new change. */
-    Session begin() {
+    public Session begin() {
         Session session = idle.pollFirst();
         while (session != null && !session.isYoungerThan(LIFETIME)) session = idle.pollFirst();
         if (session == null) session = new Session();

@@ -124,6 +124,13 @@ public final class FilerException extends IOException implements Rejection {
         throw new FilerException(reason, outcome.getReason());
     }
 
+    /** Returns the exception for a change that failed, but may have been committed. */
+    public static FilerException inDoubt(String message, Throwable cause, Doubt doubt) {
+        FilerException failure = new FilerException(Reason.OUTCOME_UNKNOWN, message, cause);
+        failure.setDoubt(doubt);
+        return failure;
+    }
+
     /** Returns the means to learn the outcome later, if this is a change of unknown outcome. */
     public Optional<Doubt> doubt() {
         return Optional.ofNullable(doubt);

@@ -10,6 +10,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.FilerCluster;
+import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.fs.BlockPool;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.testkit.Await;
@@ -18,6 +19,7 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.FileChunkManifest;
 import dev.kelpfs.wire.filer.FuseAttributes;
+import dev.kelpfs.wire.kelp.ChangeReceipt;
 import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.IOException;
 import java.io.InputStream;
@@ -185,6 +187,64 @@ class OpenFileIT {
         assertThatThrownBy(() -> file.commit(PATH, false)).hasMessageContaining("before the response arrived");
         file.close();
         assertThat(content()).isEqualTo("new");
+    }
+
+    @Test
+    void appendOfUnknownOutcomeIsNotRepeated() throws Exception {
+        store("0");
+        OpenFile file = open();
+        file.append(ByteBuffer.wrap(new byte[] {'A'}));
+        files.dropsResponse = true;
+        assertThatThrownBy(() -> file.commit(PATH, true)).hasMessageContaining("before the response arrived");
+        assertThatThrownBy(() -> file.commit(PATH, false)).hasMessageContaining("cannot be repeated");
+        assertThat(content()).isEqualTo("0A");
+    }
+
+    @Test
+    void localAppendLeavesReceipt() throws Exception {
+        store("0");
+        OpenFile file = open();
+        file.append(ByteBuffer.wrap(new byte[] {'A'}));
+        EntryModification.Builder change = file.changes();
+        Entry appended = files.modify(PATH, change);
+        ChangeReceipt receipt = cluster.files().namespace().receipts().resolve(change.getId());
+        assertThat(receipt.getOutcome().getEntry().getChunksList()).isEqualTo(appended.getChunksList());
+    }
+
+    @Test
+    void failedLocalAppendIsResolvedAndRetried() throws Exception {
+        store("0");
+        OpenFile file = open();
+        file.append(ByteBuffer.wrap(new byte[] {'A'}));
+        // A piece that cannot be stored fails the commit in a way that does not reveal its outcome.
+        EntryModification.Builder change = file.changes();
+        change.getPiecesBuilder(0).setReplication("bad");
+        Throwable failure = catchThrowable(() -> files.modify(PATH, change));
+        assertThat(((FilerException) failure).doubt().orElseThrow().resolve()).isEmpty();
+        file.commit(PATH, false);
+        assertThat(content()).isEqualTo("0A");
+    }
+
+    @Test
+    void changesInlineContentWithoutItsPath() throws Exception {
+        Entry.Builder inline = Entry.newBuilder().setContent(ByteString.copyFromUtf8("0123456789"));
+        inline.getAttributesBuilder().setFileSize(10);
+        files.change(List.of(PATH), changes -> {
+            changes.put(PATH, inline.build());
+            return PATH;
+        });
+        OpenFile file = open();
+        files.rename(PATH, PATH.parent().child("away"), true);
+        write(file, "ab".getBytes(UTF_8), 2);
+        file.spill();
+        file.resize(7);
+        write(file, "c".getBytes(UTF_8), 9);
+        ByteBuffer read = ByteBuffer.allocate(9);
+        file.read(1, 9).copyTo(read);
+        assertThat(new String(read.array(), UTF_8)).isEqualTo("1ab456\0\0c");
+        files.rename(PATH.parent().child("away"), PATH, true);
+        file.commit(PATH, false);
+        assertThat(content()).isEqualTo("01ab456\0\0c");
     }
 
     @Test

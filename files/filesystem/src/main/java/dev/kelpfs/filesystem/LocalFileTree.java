@@ -3,12 +3,17 @@ package dev.kelpfs.filesystem;
 import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
+import dev.kelpfs.client.KelpException;
 import dev.kelpfs.content.ContentSource;
+import dev.kelpfs.core.Rejection;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filerclient.ChangeSessions;
+import dev.kelpfs.filerclient.ChangeSessions.Session;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.filerclient.FilerException.Doubt;
 import dev.kelpfs.filesystem.data.LocalContent;
 import dev.kelpfs.filesystem.data.Modifications;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
@@ -24,7 +29,9 @@ import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.subscription.Subscription;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.kelp.ChangeReceipt;
 import dev.kelpfs.wire.kelp.EntryModification;
+import dev.kelpfs.wire.kelp.EntryOutcome;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -37,9 +44,11 @@ import java.util.function.Predicate;
 /** A {@link FileTree} backed by a filer in the same process. */
 public final class LocalFileTree implements FileTree {
     private final LocalFiles files;
+    private final ChangeSessions sessions;
 
     public LocalFileTree(LocalFiles files) {
         this.files = files;
+        this.sessions = new ChangeSessions(Ticker.system(), files.writer().clock());
     }
 
     private record WrittenEntry(EntryPath path, Entry entry) {}
@@ -203,12 +212,50 @@ public final class LocalFileTree implements FileTree {
     @Override
     public Entry modify(EntryPath path, EntryModification.Builder change) throws IOException {
         MemoryReads.requireBlockingAllowed();
+        // A repeated append would be duplicated, and repeated chunks may have been deleted. Others need no receipt.
+        if (!change.hasAppendedAt() && change.getChunksCount() == 0) return apply(path, change);
+        Session session = sessions.begin();
+        try {
+            Entry entry = apply(path, change.setId(session.id()));
+            session.release();
+            return entry;
+        } catch (IOException e) {
+            if (e instanceof Rejection rejection && rejection.changedNothing()) {
+                session.release();
+                throw e;
+            }
+            if (e instanceof KelpException failure && failure.reason() == KelpException.Reason.NO_SPACE)
+                throw new FilerException(FilerException.Reason.NO_SPACE, failure.explanation());
+            throw FilerException.inDoubt("modification of " + path + ": " + e.getMessage(), e, doubt(session));
+        }
+    }
+
+    private Entry apply(EntryPath path, EntryModification.Builder change) throws IOException {
         try {
             Modifications modifications = new Modifications(files.namespace(), files.manifestWriter(), files.writer());
             return ChunkIds.withText(modifications.modify(path, change.build()));
         } catch (NamespaceException e) {
             throw failure(e);
         }
+    }
+
+    private Doubt doubt(Session session) {
+        return new Doubt() {
+            @Override
+            public boolean isResolvable() {
+                return session.isResolvable();
+            }
+
+            @Override
+            public Optional<EntryOutcome> resolve() throws FilerException {
+                try {
+                    ChangeReceipt receipt = files.namespace().receipts().resolve(session.id());
+                    return receipt.hasOutcome() ? Optional.of(receipt.getOutcome()) : Optional.empty();
+                } catch (NamespaceException | IOException e) {
+                    throw FilerException.inDoubt("lookup of an earlier change: " + e.getMessage(), e, this);
+                }
+            }
+        };
     }
 
     @Override

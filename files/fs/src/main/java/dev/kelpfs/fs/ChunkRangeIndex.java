@@ -14,7 +14,8 @@ record ChunkRangeIndex(Entry file, boolean isOrdered) {
 
     static ChunkRangeIndex of(Entry file) {
         long end = 0;
-        boolean isOrdered = file.getChunksCount() > LINEAR_SCAN_LIMIT;
+        boolean isOrdered =
+                file.getChunksCount() > LINEAR_SCAN_LIMIT && file.getContent().isEmpty();
         for (int i = 0; isOrdered && i < file.getChunksCount(); i++) {
             FileChunk chunk = file.getChunks(i);
             isOrdered = chunk.getOffset() >= end && chunk.getSize() > 0;

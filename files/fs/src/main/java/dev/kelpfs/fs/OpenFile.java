@@ -3,6 +3,8 @@ package dev.kelpfs.fs;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.chunks.VisibleChunks;
+import dev.kelpfs.chunks.VisibleChunks.Extent;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WriteSpec.Place;
 import dev.kelpfs.core.EpochNanos;
@@ -97,7 +99,7 @@ public final class OpenFile {
     /** Whether a failed commit may have taken effect, so that the entry may reference the uploaded chunks. */
     private boolean isInDoubt;
 
-    /** Decides the outcome of that commit; empty if it can only be sent again. */
+    /** Decides the outcome of that commit; empty if nothing can. */
     private Optional<FilerException.Doubt> doubt = Optional.empty();
 
     /**
@@ -152,6 +154,11 @@ public final class OpenFile {
         return pending != null && ModifiedEntry.dropsContent(pending);
     }
 
+    /** Returns whether the changes are a whole file: they replace the content, or create it other than by appending. */
+    public boolean isWholeFile() {
+        return replacesContent() || (pending != null && pending.hasCreated() && !pending.hasAppendedAt());
+    }
+
     /** Returns whether a commit has failed without a response, and may have taken effect. */
     public boolean isInDoubt() {
         return isInDoubt;
@@ -177,16 +184,28 @@ public final class OpenFile {
         size = EntryContent.size(current);
     }
 
-    /** Returns the entry with all data that has been uploaded; buffered data is missing from it. */
+    /**
+     * Returns the entry with all data that has been uploaded; buffered data is missing from it. Its chunks lie on top of
+     * any inline content, which the filer moves into a chunk during the commit.
+     */
     public Entry uploaded() {
         List<FileChunk> chunks = uploads.stored();
         if (preview == null || previewedChunks != chunks.size()) {
             EntryModification.Builder change = pending;
             boolean isChanged = change != null && (change.hasCutTo() || !chunks.isEmpty());
-            preview = isChanged ? ModifiedEntry.of(entry, Objects.requireNonNull(change), chunks) : entry;
+            preview = isChanged ? preview(Objects.requireNonNull(change), chunks) : entry;
             previewedChunks = chunks.size();
         }
         return preview;
+    }
+
+    private Entry preview(EntryModification.Builder change, List<FileChunk> chunks) {
+        ByteString inline = entry.getContent();
+        if (change.hasCutTo() && change.getCutTo() < inline.size())
+            inline = inline.substring(0, (int) change.getCutTo());
+        return ModifiedEntry.of(entry, change, chunks).toBuilder()
+                .setContent(inline)
+                .build();
     }
 
     /** Prepares a read of up to {@code maxBytes} bytes, which ends at the end of the file. Never blocks. */
@@ -238,6 +257,26 @@ public final class OpenFile {
     }
 
     private void readStored(Entry stored, long offset, ByteBuffer to) throws IOException {
+        ByteBuffer range = to.slice();
+        ByteString inline = stored.getContent();
+        readChunks(
+                inline.isEmpty()
+                        ? stored
+                        : stored.toBuilder().clearContent().clearRemoteEntry().build(),
+                offset,
+                to);
+        long end = Math.min(inline.size(), offset + range.limit());
+        if (offset >= end) return;
+        // Inline content shows wherever no chunk covers it.
+        long at = offset;
+        for (Extent covered : VisibleChunks.between(stored.getChunksList(), offset, end)) {
+            inline.substring((int) at, (int) covered.start()).copyTo(range.position((int) (at - offset)));
+            at = covered.end();
+        }
+        inline.substring((int) at, (int) end).copyTo(range.position((int) (at - offset)));
+    }
+
+    private void readChunks(Entry stored, long offset, ByteBuffer to) throws IOException {
         try (InputStream in = files.open(stored, offset, to.remaining())) {
             byte[] piece = new byte[Math.min(COPY_BUFFER_BYTES, to.remaining())];
             while (to.hasRemaining()) {
@@ -292,12 +331,20 @@ public final class OpenFile {
             isInDoubt = false;
         }
         doubt = Optional.empty();
+        if (!isInDoubt || pending == null || !pending.hasAppendedAt()) return;
+        // Without a receipt, only a file that has not grown shows that the append is missing.
+        long appendedAt = pending.getAppendedAt();
+        if (files.find(path.get())
+                .filter(now -> EntryContent.size(now) == appendedAt)
+                .isEmpty())
+            throw new IOException("an append to " + entry.getName() + " may have taken effect and cannot be repeated");
+        isInDoubt = false;
     }
 
     private void prepareWrite() throws IOException {
         settle();
         uploads.awaitCapacity();
-        requireChunks();
+        fetchRemoteContent();
     }
 
     private void buffer(long offset, ByteBuffer data) {
@@ -307,10 +354,10 @@ public final class OpenFile {
         uploads.start(dirty.takeFull());
     }
 
-    /** Moves inline or remote content into chunks, because only those can be changed in part. */
-    private void requireChunks() throws IOException {
-        if (replacesContent() || (entry.getContent().isEmpty() && !EntryContent.isRemoteOnly(entry))) return;
-        entry = files.chunked(path.get(), entry);
+    /** Caches remote content in the cluster, because only there can it be changed in part. */
+    private void fetchRemoteContent() throws IOException {
+        if (replacesContent() || !EntryContent.isRemoteOnly(entry)) return;
+        entry = files.readable(path.get(), entry);
         size = EntryContent.size(entry);
         preview = null;
     }
@@ -329,7 +376,7 @@ public final class OpenFile {
     /** Truncates the file, or extends it with zeros. */
     public void resize(long bytes) throws IOException {
         settle();
-        if (bytes > 0) requireChunks();
+        if (bytes > 0) fetchRemoteContent();
         if (bytes < size) {
             List<FileChunk> unused = uploads.truncate(bytes);
             dirty.truncate(bytes);
@@ -351,6 +398,12 @@ public final class OpenFile {
     public void replace(FuseAttributes ifMissing) throws IOException {
         resize(0);
         pending().setCutTo(0).setCreated(ifMissing);
+    }
+
+    /** Makes the next commit create the file, or apply to the one that another client has created at its path. */
+    public void createIfMissing(FuseAttributes attributes) throws IOException {
+        settle();
+        pending().setCreated(attributes);
     }
 
     /**
@@ -445,18 +498,25 @@ public final class OpenFile {
     }
 
     /**
-     * Commits a content that {@linkplain #replacesContent replaces the old one} to another file, which is created if
+     * Commits a {@linkplain #isWholeFile whole file} to another file, which is created if
      * necessary. This file stays as it was, and must be closed.
      */
     public void completeAs(EntryPath other) throws IOException {
-        if (!replacesContent()) throw new IllegalStateException("part of the content belongs to " + path.get());
-        pending().setCreated(entry.getAttributes().toBuilder().clearInode().clearCrtime());
+        if (!isWholeFile()) throw new IllegalStateException("part of the content belongs to " + path.get());
+        pending()
+                .setCutTo(0)
+                .setCreated(entry.getAttributes().toBuilder().clearInode().clearCrtime());
         complete(other, false);
     }
 
-    /** Frees the read-ahead memory, drops the uncommitted changes and deletes their data. */
+    /** Frees the read-ahead memory, and {@linkplain #discardChanges discards} the uncommitted changes. */
     public void close() {
         reads.clear();
+        discardChanges();
+    }
+
+    /** Drops the uncommitted changes and deletes their data. The file stays usable. */
+    public void discardChanges() {
         if (pending == null) return;
         discardQuietly(uploads.takeAll());
         reset(entry);

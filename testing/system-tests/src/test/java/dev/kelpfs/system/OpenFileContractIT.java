@@ -176,21 +176,36 @@ class OpenFileContractIT {
     @ParameterizedTest
     @EnumSource
     void appendsToAndTruncatesInlineContent(Adapter adapter) throws Exception {
-        for (String name : List.of("appended-" + adapter, "cut-" + adapter)) {
-            filer.create(CreateEntryRequest.newBuilder()
-                    .setDirectory("/")
-                    .setEntry(Entry.newBuilder()
-                            .setName(name)
-                            .setContent(ByteString.copyFromUtf8("hello"))
-                            .setAttributes(FuseAttributes.newBuilder().setFileMode(0644)))
-                    .build());
-        }
+        for (String name : List.of("appended-" + adapter, "cut-" + adapter)) createInline(name);
         try (Writer file = client(adapter).open("appended-" + adapter, Mode.APPEND)) {
             file.write(5, bytes(", kelp"));
         }
         client(adapter).truncate("cut-" + adapter, 2);
         assertThat(text("appended-" + adapter)).isEqualTo("hello, kelp");
         assertThat(text("cut-" + adapter)).isEqualTo("he");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = "HADOOP", mode = EnumSource.Mode.EXCLUDE)
+    void writesToDeletedFileWithInlineContent(Adapter adapter) throws Exception {
+        String name = "unlinked-" + adapter;
+        createInline(name);
+        try (Writer file = client(adapter).open(name, Mode.UPDATE)) {
+            client(adapter).delete(name);
+            file.write(1, bytes("a"));
+            file.truncate(3);
+        }
+        assertThat(filer.find("/" + name)).isEmpty();
+    }
+
+    private void createInline(String name) throws IOException {
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/")
+                .setEntry(Entry.newBuilder()
+                        .setName(name)
+                        .setContent(ByteString.copyFromUtf8("hello"))
+                        .setAttributes(FuseAttributes.newBuilder().setFileMode(0644)))
+                .build());
     }
 
     @ParameterizedTest

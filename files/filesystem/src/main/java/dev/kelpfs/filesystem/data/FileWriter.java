@@ -56,6 +56,11 @@ public final class FileWriter {
         return new FileWriter(chunks, namespace, placement, encrypted, clock);
     }
 
+    /** Returns the filer's clock. */
+    public InstantSource clock() {
+        return clock;
+    }
+
     /**
      * Stores a file's content, then writes the entry that references it.
      *
