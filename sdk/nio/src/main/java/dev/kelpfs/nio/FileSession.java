@@ -218,8 +218,12 @@ final class FileSession {
             synchronized (shared) {
                 if (!isDropped && !shared.file.stored().equals(readable)) shared.refresh();
                 shared.isReserved |= isExclusive;
-                if (isTransfer() && (truncates || found.isEmpty())) shared.file.replace(blank.getAttributes());
-                else if (truncates && shared.file.size() > 0) channel.setAttribute("size", 0);
+                if (isTransfer() && (truncates || found.isEmpty())) {
+                    // Another client may create the file first, and only a truncation may erase its data.
+                    if (truncates || isExclusive) shared.file.replace(blank.getAttributes());
+                    else shared.file.createIfMissing(blank.getAttributes());
+                    shared.changedBy(channel);
+                } else if (truncates && shared.file.size() > 0) channel.setAttribute("size", 0);
             }
         } catch (IOException | RuntimeException e) {
             channel.abort();

@@ -34,7 +34,7 @@ public final class KelpFileChannel extends FileChannel {
     /** Buffered bytes at which an application's writes are committed. */
     private static final int COMMIT_BYTES = 4 << 20;
 
-    /** Buffered bytes at which a transfer's scattered writes are uploaded. */
+    /** Buffered bytes at which scattered writes are uploaded if nothing commits them: in a transfer or a deleted file. */
     private static final int SPILL_BYTES = 16 << 20;
 
     private static final int TRANSFER_BYTES = 1 << 20;
@@ -47,6 +47,9 @@ public final class KelpFileChannel extends FileChannel {
     private final boolean writes;
     private final Set<OpenOption> options;
     private volatile boolean isAborted;
+
+    /** Why writes that this channel had accepted were discarded. */
+    private volatile @Nullable IOException lostWrites;
 
     @GuardedBy("this")
     private long position;
@@ -135,13 +138,15 @@ public final class KelpFileChannel extends FileChannel {
         long end = at + source.remaining();
         return locked(() -> {
             OpenFile file = shared.file;
+            requireNoLostWrites();
             try {
                 if (file.needsCommitBefore(appends)) shared.commit(false);
                 while (source.hasRemaining()) {
-                    if (open.isTransfer && file.bufferedBytes() >= SPILL_BYTES) file.spill();
+                    if (file.bufferedBytes() >= SPILL_BYTES) file.spill();
                     ByteBuffer part = source.slice(source.position(), Math.min(source.remaining(), COMMIT_BYTES));
                     if (appends) file.append(part);
                     else file.write(end - source.remaining(), part);
+                    shared.changedBy(this);
                     source.position(source.position() + part.limit());
                     if (!open.isTransfer && file.bufferedBytes() >= COMMIT_BYTES) shared.commit(false);
                 }
@@ -196,6 +201,7 @@ public final class KelpFileChannel extends FileChannel {
     public void setAttribute(String name, Object value) throws IOException {
         requireWritable();
         locked(() -> {
+            requireNoLostWrites();
             if (!name.equals("size")) {
                 AttributeChange attribute = AttributeChange.of(name, value);
                 shared.file.change(change -> attribute.apply(shared.attributes(), change));
@@ -203,6 +209,7 @@ public final class KelpFileChannel extends FileChannel {
                 if (shared.file.needsCommitBefore(false)) shared.commit(false);
                 shared.file.resize(((Number) value).longValue());
             }
+            if (shared.file.hasChanges()) shared.changedBy(this);
             return open.isTransfer || commit(false);
         });
     }
@@ -219,8 +226,19 @@ public final class KelpFileChannel extends FileChannel {
     }
 
     private boolean commit(boolean durable) throws IOException {
+        requireNoLostWrites();
         shared.commit(durable);
         return true;
+    }
+
+    /** Makes all further changes and commits through this channel fail. */
+    void loseWrites(IOException cause) {
+        lostWrites = cause;
+    }
+
+    void requireNoLostWrites() throws IOException {
+        IOException cause = lostWrites;
+        if (cause != null) throw new IOException("earlier writes were discarded after a failed commit", cause);
     }
 
     @Override
@@ -292,9 +310,24 @@ public final class KelpFileChannel extends FileChannel {
         } finally {
             if (!isGranted) locked(() -> shared.heldLocks.remove(lock));
         }
-        // The new holder must see the previous holder's writes.
-        if (isGranted) shared.refresh();
-        return isGranted ? lock : null;
+        if (!isGranted) return null;
+        locked(() -> {
+            try {
+                // The new holder must see the previous holder's writes, and only a committed file can be refreshed.
+                commit(false);
+                shared.refresh();
+                return true;
+            } catch (IOException | RuntimeException e) {
+                shared.heldLocks.remove(lock);
+                try {
+                    locks.release(shared, shared.path().toString(), lock.range);
+                } catch (IOException unreleased) {
+                    e.addSuppressed(unreleased);
+                }
+                throw e;
+            }
+        });
+        return lock;
     }
 
     boolean holds(KelpFileLock lock) {
@@ -340,7 +373,7 @@ public final class KelpFileChannel extends FileChannel {
                     if (lock.acquiredBy().equals(this)) release(lock);
                 }
             } finally {
-                open.release(shared, writes, writes && !isAborted);
+                open.release(shared, this, writes && !isAborted);
             }
             return true;
         });

@@ -83,6 +83,9 @@ final class OpenFiles {
         @Nullable
         IOException lostWrite;
 
+        /** The channels that have uncommitted changes. */
+        private final Set<KelpFileChannel> uncommitted = new HashSet<>();
+
         private Shared(EntryPath path, Entry entry) {
             this.path = path;
             this.inode = entry.getAttributes().getInode();
@@ -117,9 +120,32 @@ final class OpenFiles {
                 if (isTransfer && file.hasChanges()) file.complete(path, durable);
                 else file.commit(path, durable);
                 isReserved = false;
+                uncommitted.clear();
             } finally {
                 renames.readLock().unlock();
             }
+        }
+
+        /** Notes that a channel's changes are in the shared buffer, so that it learns if they are discarded. */
+        synchronized void changedBy(KelpFileChannel channel) {
+            uncommitted.add(channel);
+        }
+
+        /** Commits for a closing channel. What its caller is told has failed must not be committed by another one. */
+        private synchronized void commitOrDiscard() throws IOException {
+            try {
+                commit(false);
+            } catch (IOException e) {
+                file.discardChanges();
+                lostWrite = null;
+                for (KelpFileChannel channel : uncommitted) channel.loseWrites(e);
+                uncommitted.clear();
+                throw e;
+            }
+        }
+
+        private synchronized void forget(KelpFileChannel channel) {
+            uncommitted.remove(channel);
         }
 
         private void requireIntact() throws IOException {
@@ -131,7 +157,7 @@ final class OpenFiles {
         private synchronized void salvage() throws IOException {
             if (isDeleted || !file.hasChanges()) return;
             // As on a local disk, acknowledged writes to an existing file take effect.
-            if (!isTransfer || !file.replacesContent()) {
+            if (!isTransfer || !file.isWholeFile()) {
                 commit(false);
                 return;
             }
@@ -190,23 +216,29 @@ final class OpenFiles {
     }
 
     /**
-     * Closes one channel. A failed commit is retried when the file's next channel closes.
+     * Closes one channel. If its commit fails, the file's changes are discarded, and all channels that made them fail.
      *
      * @param commits whether the channel has written all that it meant to
      */
-    void release(Shared shared, boolean isWriter, boolean commits) throws IOException {
+    void release(Shared shared, KelpFileChannel channel, boolean commits) throws IOException {
         synchronized (this) {
             // The session has ended, and salvages the file itself.
             if (!all.contains(shared)) return;
         }
         try {
-            if (commits) shared.commit(false);
+            if (commits) {
+                synchronized (shared) {
+                    channel.requireNoLostWrites();
+                    shared.commitOrDiscard();
+                }
+            }
         } catch (IOException e) {
             // Some clients ignore the response to a close.
             if (isTransfer) LOG.warn("failed to store the writes to {}: {}", shared.path, e.getMessage());
             throw e;
         } finally {
-            if (isLast(shared, isWriter)) shared.close(!commits);
+            shared.forget(channel);
+            if (isLast(shared, channel.isWritable())) shared.close(!commits);
         }
     }
 
