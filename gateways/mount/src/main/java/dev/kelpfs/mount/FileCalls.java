@@ -114,6 +114,9 @@ final class FileCalls {
 
     /** Fetches the current entry, since another client may have changed the file after it was looked up. */
     private Entry current(Inode node, int flags) throws IOException {
+        // ESTALE makes the kernel look up the name again, which may belong to a new file by now.
+        if (mount.nodes().path(node).isEmpty())
+            throw new ErrnoException(Errno.ESTALE, "the file was deleted or replaced");
         Entry entry = mount.require(node);
         // Content that is about to be dropped need not be fetched.
         boolean isDropped = (flags & OpenFlags.TRUNCATE) != 0 && EntryContent.isRemoteOnly(entry);

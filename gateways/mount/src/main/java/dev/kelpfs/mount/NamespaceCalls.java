@@ -54,10 +54,7 @@ final class NamespaceCalls {
         String name = request.textAt(0);
         if (name.getBytes(UTF_8).length > 255) throw new ErrnoException(Errno.ENAMETOOLONG, name);
         Freshness.Mark mark = mount.freshness().mark();
-        if (directory.isComplete() && mount.nodes().find(directory, name).isEmpty()) {
-            response.putNegativeEntry(mount.freshness().validNanos(mark));
-            return;
-        }
+
         Optional<Entry> entry = mount.withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
         for (int i = 0;
                 i < MAX_LOOKUP_RETRIES && entry.isPresent() && isReplacedSince(directory, name, entry.get(), mark);
@@ -65,7 +62,8 @@ final class NamespaceCalls {
             mark = mount.freshness().mark();
             entry = mount.withRenamesBlocked(() -> mount.remote().find(child(directory, name)));
         }
-        if (entry.isEmpty()) response.putNegativeEntry(mount.freshness().validNanos(mark));
+        // A miss is never cached: open would fail for a new file until its change event arrives.
+        if (entry.isEmpty()) response.putNegativeEntry(0);
         else respond(directory, name, entry.get(), mark, response);
     }
 
@@ -135,25 +133,23 @@ final class NamespaceCalls {
         return created;
     }
 
-    private Inode createAndRespond(FuseRequest request, FuseResponse response, String name, Entry entry)
+    private void createAndRespond(FuseRequest request, FuseResponse response, String name, Entry entry)
             throws IOException {
         Inode directory = mount.nodes().get(request.node());
         Freshness.Mark mark = mount.freshness().mark();
         Created created = create(directory, name, entry);
         if (!created.isNew()) throw new ErrnoException(Errno.EEXIST, name);
-        return respond(directory, name, created.entry(), mark, response);
+        respond(directory, name, created.entry(), mark, response);
     }
 
     void makeDirectory(FuseRequest request, FuseResponse response) throws IOException {
         Inode directory = mount.nodes().get(request.node());
         int mode = FileModes.DIRECTORY | (request.intAt(0) & PERMISSIONS);
-        Freshness.Mark mark = mount.freshness().mark();
-        Inode newEntry = createAndRespond(
+        createAndRespond(
                 request,
                 response,
                 request.textAt(8),
                 newEntry(directory, request, mode).build());
-        newEntry.setComplete(mount.freshness().isCurrent(mark));
     }
 
     void makeNode(FuseRequest request, FuseResponse response) throws IOException {

@@ -71,6 +71,7 @@ class MountIT {
                 verifyConcurrentAppends(mount);
                 verifyWritesFollowRemoteRename(mount);
                 verifyExclusiveCreate(mount);
+                verifyNewFileIsFoundAfterAFailedLookup(mount);
                 verifyLockAcrossMounts(mount);
                 other.process().kill();
             }
@@ -187,6 +188,13 @@ class MountIT {
                 add() { for i in $(seq 10); do flock ../$1/count sh -c "echo \\$((\\$(cat ../$1/count) + 1)) > ../$1/count"; done; }
                 add mounted & add other & wait""");
         assertThat(mount.run("cat count").strip()).isEqualTo("20");
+    }
+
+    private static void verifyNewFileIsFoundAfterAFailedLookup(MountedDirectory mount) throws Exception {
+        String missed = mount.run("""
+                mkdir new
+                for i in $(seq 50); do test -e new/$i || : > ../other/new/$i; test -e new/$i || echo $i; done""");
+        assertThat(missed).isEmpty();
     }
 
     private static void verifyExclusiveCreate(MountedDirectory mount) throws Exception {

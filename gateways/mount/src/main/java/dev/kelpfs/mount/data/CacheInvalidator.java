@@ -206,7 +206,7 @@ public final class CacheInvalidator implements AutoCloseable {
 
     private void invalidate(Inode directory, String name) {
         mount.freshness().nameChanged(directory, name);
-        directory.setComplete(false);
+
         directory.expire(mount.ticker().nanos());
         kernel.invalidateEntry(directory.id(), name);
         kernel.invalidateContent(directory.id());

@@ -66,7 +66,7 @@ public final class Freshness {
     }
 
     /** Returns whether no other client has changed anything since the mark. */
-    public boolean isCurrent(Mark mark) {
+    private boolean isCurrent(Mark mark) {
         return mark.changes != NOT_SUBSCRIBED && isSubscribed && changes.get() == mark.changes;
     }
 

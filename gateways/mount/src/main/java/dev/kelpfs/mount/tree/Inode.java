@@ -25,7 +25,6 @@ public final class Inode extends Link {
     Inode nextById;
 
     private volatile int validUntil;
-    private volatile boolean isComplete;
 
     Inode(long id, byte[] name, FileAttributes attributes) {
         super(null, PackedNode.of(name, attributes, 0));
@@ -67,18 +66,6 @@ public final class Inode extends Link {
      */
     private void replace(byte[] changed) {
         if (!Arrays.equals(changed, packed)) packed = changed;
-    }
-
-    /**
-     * Returns whether all entries of this directory are cached, so that a cache miss means that the name does not
-     * exist.
-     */
-    public boolean isComplete() {
-        return isComplete;
-    }
-
-    public void setComplete(boolean complete) {
-        isComplete = complete;
     }
 
     public boolean isValidAt(long nanos) {

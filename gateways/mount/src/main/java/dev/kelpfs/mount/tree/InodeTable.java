@@ -308,14 +308,8 @@ public final class InodeTable {
 
     private void dropIfUnused(Inode node) {
         if (node.lookups > 0 || node.children > 0 || node == root) return;
-        for (Link.Extra other : List.copyOf(extraLinks.getOrDefault(node, List.of()))) {
-            requireNonNull(other.parent).setComplete(false);
-            detach(other);
-        }
-        if (node.parent != null) {
-            node.parent.setComplete(false);
-            detach(node);
-        }
+        for (Link.Extra other : List.copyOf(extraLinks.getOrDefault(node, List.of()))) detach(other);
+        if (node.parent != null) detach(node);
         linked.remove(node.attributes().inode(), node);
         displaced.remove(node.attributes().inode(), node);
         int place = place(node.id);
