@@ -90,8 +90,9 @@ public final class SqlServer implements DatabaseServer {
                                 String.valueOf(port.http()),
                                 "-h",
                                 "127.0.0.1",
-                                "-k",
-                                directory.toString())));
+                                // No Unix socket: its path could exceed the length limit.
+                                "-c",
+                                "unix_socket_directories=")));
     }
 
     /**
