@@ -60,7 +60,6 @@
       <activation><property><name>maven.test.skip</name><value>!true</value></property></activation>
       <dependencies>
         <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-hadoop</artifactId><version>${project.version}</version><scope>test</scope></dependency>
-        <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-nio</artifactId><version>${project.version}</version><scope>test</scope></dependency>
         <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-api</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.apache.hadoop</groupId><artifactId>hadoop-client-runtime</artifactId><scope>test</scope></dependency>
