@@ -33,6 +33,7 @@ import java.util.stream.Stream;
  */
 final class ObjectClients implements AutoCloseable {
     private static final int WRITES_PER_PHASE = 8;
+    private static final int FAILURES_PER_OBJECT_SET = 12;
     private static final Duration BACKOFF = Duration.ofMillis(200);
 
     private final ObjectHistory history;
@@ -49,6 +50,7 @@ final class ObjectClients implements AutoCloseable {
     private final Map<String, AtomicLong> acknowledged = new ConcurrentHashMap<>();
     private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
     private final Queue<String> otherKeys = new ConcurrentLinkedQueue<>();
+    private final AtomicLong failures = new AtomicLong();
     private final AtomicLong lastValue = new AtomicLong();
     private volatile List<String> sharedKeys = List.of("a", "b", "c");
     private volatile boolean isStopped;
@@ -96,14 +98,16 @@ final class ObjectClients implements AutoCloseable {
         acknowledged.put(endpoint, new AtomicLong());
         running.add(threads.submit(() -> {
             while (!isStopped) {
-                if (!step.call()) Thread.sleep(BACKOFF);
+                if (step.call()) continue;
+                if (failures.incrementAndGet() % FAILURES_PER_OBJECT_SET == 0) replaceSharedObjects();
+                Thread.sleep(BACKOFF);
             }
             return null;
         }));
     }
 
     /** Moves on to new shared objects, because each unknown outcome slows the check of an object's later requests. */
-    void replaceSharedObjects() {
+    synchronized void replaceSharedObjects() {
         otherKeys.addAll(sharedKeys);
         long number = lastValue.incrementAndGet();
         sharedKeys = List.of("a" + number, "b" + number, "c" + number);
