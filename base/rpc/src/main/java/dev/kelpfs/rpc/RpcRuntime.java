@@ -100,7 +100,7 @@ public final class RpcRuntime implements AutoCloseable {
     /** Creates the socket for a connection of the given gRPC channel. */
     Channel newChannel(Supplier<ManagedChannel> owner) {
         Channel socket = epoll ? new EpollSocketChannel() : new NioSocketChannel();
-        socket.pipeline().addLast(new MovedPeerWatch(owner, handlers, watchedConnections));
+        socket.pipeline().addLast(new HandshakeTimeout(), new MovedPeerWatch(owner, handlers, watchedConnections));
         return socket;
     }
 
