@@ -169,6 +169,7 @@ enum RpcPermissions {
               Transact large
               Versions
               Resolve
+              Lock
             kelp_pb.EntriesStreams
               Create
               Modify

@@ -41,6 +41,7 @@ import dev.kelpfs.wire.filer.UpdateEntryRequest;
 import dev.kelpfs.wire.filer.UpdateEntryResponse;
 import dev.kelpfs.wire.kelp.AssignedData;
 import dev.kelpfs.wire.kelp.DirectoryVersionsRequest;
+import dev.kelpfs.wire.kelp.FileLockRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -50,6 +51,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -78,6 +80,7 @@ public final class FilerClient implements AutoCloseable {
     private final FilerCalls calls;
     private final ConditionalChanges conditional;
     private final FileData data;
+    private final AtomicLong lockSequence = new AtomicLong();
     private final KelpExtensions extensions = new KelpExtensions();
 
     private FilerClient(FilerClientOptions options, Function<FileId, String> readTokens) {
@@ -373,9 +376,23 @@ public final class FilerClient implements AutoCloseable {
                         .getEntry());
     }
 
-    /** Acquires, releases or renews file locks. Acquiring never blocks. Source: docs/protocol/filer.md, File locks */
+    /**
+     * Acquires, releases or renews file locks. Acquiring never blocks. A session must send its requests for a file one at
+     * a time, and through one client. A Kelp filer then never applies them out of order, even after a timeout.
+     *
+     * <p>Source: docs/protocol/filer.md, File locks.
+     */
     public PosixLockResponse lock(PosixLockRequest request) throws FilerException {
-        return calls.call("lock request for " + request.getKey(), (filer, address) -> filer.posixLock(request));
+        return calls.call(
+                "lock request for " + request.getKey(),
+                (filer, address) -> extensions.call(
+                        address,
+                        () -> entries(filer)
+                                .lock(FileLockRequest.newBuilder()
+                                        .setRequest(request)
+                                        .setSequence(lockSequence.incrementAndGet())
+                                        .build()),
+                        () -> filer.posixLock(request)));
     }
 
     /** Returns the value of a key in the filer's key-value store, or an empty value if the key does not exist. */

@@ -12,9 +12,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +39,7 @@ public final class FileLocks<F> implements AutoCloseable {
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(4);
     private static final long INITIAL_BACKOFF_MILLIS = 2;
     private static final long MAX_BACKOFF_MILLIS = 100;
+    private static final int STRIPES = 64;
 
     /** The locks on one file. Its key stays fixed while it is locked, even if the file is renamed. */
     private record LockedFile(String key, List<PosixLockRange> ranges) {}
@@ -43,6 +50,18 @@ public final class FileLocks<F> implements AutoCloseable {
 
     @GuardedBy("this")
     private final Map<F, LockedFile> held = new HashMap<>();
+
+    /** Several open files can have the same key. */
+    @GuardedBy("this")
+    private final Map<String, Set<F>> filesByKey = new HashMap<>();
+
+    /** Keys whose last request failed, so that the filer may hold other locks than this client does. */
+    @GuardedBy("this")
+    private final Set<String> unsettled = new HashSet<>();
+
+    /** Held from a request until its result is recorded, so that both sides apply a key's requests in the same order. */
+    private final List<Lock> stripes =
+            Stream.<Lock>generate(ReentrantLock::new).limit(STRIPES).toList();
 
     @GuardedBy("this")
     private @Nullable PeriodicTask renewal;
@@ -60,7 +79,8 @@ public final class FileLocks<F> implements AutoCloseable {
 
     /** Returns a lock that prevents acquiring a range. Its process id is 0 if another client holds it. */
     public Optional<PosixLockRange> findConflict(F file, String path, PosixLockRange range) throws IOException {
-        PosixLockResponse result = send(PosixLockOp.GET_LK, key(file, path), range);
+        PosixLockResponse result =
+                filer.lock(request(PosixLockOp.GET_LK, key(file, path), range).build());
         if (!result.getHasConflict()) return Optional.empty();
         PosixLockRange found = result.getConflict();
         return Optional.of(
@@ -78,8 +98,8 @@ public final class FileLocks<F> implements AutoCloseable {
         String key = key(file, path);
         try {
             for (long backoff = INITIAL_BACKOFF_MILLIS; ; backoff = Math.min(MAX_BACKOFF_MILLIS, backoff * 2)) {
-                PosixLockResponse result = send(PosixLockOp.TRY_LOCK, key, range);
-                if (result.getGranted()) break;
+                PosixLockResponse result = tryLock(file, key, range);
+                if (result.getGranted()) return true;
                 // A denial without a conflict means that the filer has restarted and lets holders reclaim their locks.
                 if (result.getHasConflict() && !waits) return false;
                 ticker.sleep(Duration.ofMillis(backoff));
@@ -87,18 +107,29 @@ public final class FileLocks<F> implements AutoCloseable {
         } catch (IOException failure) {
             if (!Thread.interrupted()) throw failure;
             // The interrupt has failed a request in flight, which may have been granted.
-            send(PosixLockOp.UNLOCK, key, range);
+            if (isLocked(file)) settle(key);
+            else release(file, path, range);
             throw new InterruptedException("interrupted while waiting for a lock");
         }
-        add(file, key, range.toBuilder().setSid(session).build());
-        return true;
     }
 
-    /** Releases a range. If the filer is unreachable, the lock is no longer renewed. */
+    private PosixLockResponse tryLock(F file, String key, PosixLockRange range) throws IOException {
+        return inOrder(key, () -> {
+            PosixLockResponse result =
+                    filer.lock(request(PosixLockOp.TRY_LOCK, key, range).build());
+            if (result.getGranted())
+                add(file, key, range.toBuilder().setSid(session).build());
+            return result;
+        });
+    }
+
+    /** Releases a range. If the filer is unreachable, the release is repeated with each renewal. */
     public void release(F file, String path, PosixLockRange range) throws IOException {
         String key = key(file, path);
-        remove(file, range);
-        send(PosixLockOp.UNLOCK, key, range);
+        inOrder(key, () -> {
+            remove(file, range);
+            return filer.lock(request(PosixLockOp.UNLOCK, key, range).build());
+        });
     }
 
     /**
@@ -113,8 +144,13 @@ public final class FileLocks<F> implements AutoCloseable {
                 .setEnd(END_OF_FILE)
                 .build();
         String key = key(file, "");
-        if (remove(file, all))
-            send(isFlock ? PosixLockOp.RELEASE_FLOCK_OWNER : PosixLockOp.RELEASE_POSIX_OWNER, key, all);
+        if (!isLocked(file)) return;
+        PosixLockOp operation = isFlock ? PosixLockOp.RELEASE_FLOCK_OWNER : PosixLockOp.RELEASE_POSIX_OWNER;
+        inOrder(
+                key,
+                () -> remove(file, all)
+                        ? filer.lock(request(operation, key, all).build())
+                        : PosixLockResponse.getDefaultInstance());
     }
 
     /** Returns whether any range of the file is locked through this object. Never blocks. */
@@ -122,12 +158,34 @@ public final class FileLocks<F> implements AutoCloseable {
         return held.containsKey(file);
     }
 
-    private PosixLockResponse send(PosixLockOp operation, String key, PosixLockRange range) throws IOException {
-        return filer.lock(PosixLockRequest.newBuilder()
+    private PosixLockRequest.Builder request(PosixLockOp operation, String key, PosixLockRange range) {
+        return PosixLockRequest.newBuilder()
                 .setOp(operation)
                 .setKey(key)
-                .setLock(range.toBuilder().setSid(session))
-                .build());
+                .setLock(range.toBuilder().setSid(session));
+    }
+
+    /** Sends a request and records its result. */
+    private interface Exchange {
+        PosixLockResponse run() throws IOException;
+    }
+
+    private PosixLockResponse inOrder(String key, Exchange exchange) throws IOException {
+        Lock stripe = stripes.get(Math.floorMod(key.hashCode(), STRIPES));
+        stripe.lock();
+        try {
+            return exchange.run();
+        } catch (IOException e) {
+            markUnsettled(key);
+            throw e;
+        } finally {
+            stripe.unlock();
+        }
+    }
+
+    private synchronized void markUnsettled(String key) {
+        unsettled.add(key);
+        startRenewal();
     }
 
     private synchronized String key(F file, String path) {
@@ -137,9 +195,13 @@ public final class FileLocks<F> implements AutoCloseable {
 
     private synchronized void add(F file, String key, PosixLockRange lock) {
         remove(file, lock);
-        held.computeIfAbsent(file, unlocked -> new LockedFile(key, new ArrayList<>()))
-                .ranges
-                .add(lock);
+        LockedFile locked = held.computeIfAbsent(file, unlocked -> new LockedFile(key, new ArrayList<>()));
+        locked.ranges.add(lock);
+        filesByKey.computeIfAbsent(locked.key, unlocked -> new HashSet<>()).add(file);
+        startRenewal();
+    }
+
+    private synchronized void startRenewal() {
         if (renewal == null)
             renewal = new PeriodicTask("renewing file locks", FileLocks::daemon, ticker, RENEWAL_INTERVAL, this::renew)
                     .start();
@@ -168,22 +230,35 @@ public final class FileLocks<F> implements AutoCloseable {
             return true;
         });
         locked.ranges.addAll(remainders);
-        if (locked.ranges.isEmpty()) held.remove(file);
+        if (locked.ranges.isEmpty()) {
+            held.remove(file);
+            filesByKey.computeIfPresent(
+                    locked.key, (key, files) -> files.remove(file) && files.isEmpty() ? null : files);
+        }
         return isAffected;
     }
 
     private void renew() throws IOException {
-        List<PosixLockRequest> requests = new ArrayList<>();
+        Set<String> keys;
         synchronized (this) {
-            for (LockedFile file : held.values()) {
-                requests.add(PosixLockRequest.newBuilder()
-                        .setOp(PosixLockOp.KEEP_ALIVE)
-                        .setKey(file.key)
-                        .addAllLocks(file.ranges)
-                        .build());
-            }
+            keys = new HashSet<>(unsettled);
+            keys.addAll(filesByKey.keySet());
         }
-        for (PosixLockRequest request : requests) filer.lock(request);
+        for (String key : keys) settle(key);
+    }
+
+    /** Replaces the session's locks on the filer with those that this client holds, and renews them. */
+    private void settle(String key) throws IOException {
+        inOrder(key, () -> {
+            PosixLockRequest.Builder request =
+                    request(PosixLockOp.KEEP_ALIVE, key, PosixLockRange.getDefaultInstance());
+            synchronized (this) {
+                unsettled.remove(key);
+                for (F file : filesByKey.getOrDefault(key, Set.of()))
+                    request.addAllLocks(Objects.requireNonNull(held.get(file)).ranges);
+            }
+            return filer.lock(request.build());
+        });
     }
 
     /** Stops renewing the locks. */

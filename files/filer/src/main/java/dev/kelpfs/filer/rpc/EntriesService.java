@@ -22,6 +22,7 @@ import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.CreateEntryResponse;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
+import dev.kelpfs.wire.filer.PosixLockResponse;
 import dev.kelpfs.wire.kelp.AssignedData;
 import dev.kelpfs.wire.kelp.ChangeId;
 import dev.kelpfs.wire.kelp.ChangeReceipt;
@@ -33,6 +34,7 @@ import dev.kelpfs.wire.kelp.EntriesGrpc;
 import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRefusal;
+import dev.kelpfs.wire.kelp.FileLockRequest;
 import dev.kelpfs.wire.kelp.TransactionRequest;
 import dev.kelpfs.wire.kelp.TransactionResponse;
 import io.grpc.BindableService;
@@ -61,9 +63,11 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     private final Executor threads;
     private final Modifications modifications;
     private final DirectoryVersions versions;
+    private final FileLockRouter fileLocks;
 
     public EntriesService(FilerService.Parts parts, FileWriter files) {
         this.versions = new DirectoryVersions(parts);
+        this.fileLocks = parts.fileLocks();
 
         this.entries = new EntryCalls(parts.namespace(), parts.log(), parts.manifestWriter(), parts.clock());
         this.cluster = new ClusterCalls(parts.client(), parts.namespace(), parts.rules(), parts.placement());
@@ -119,6 +123,11 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     @Override
     public void versions(DirectoryVersionsRequest request, StreamObserver<DirectoryVersionsResponse> out) {
         CallCompletion.respond(out, () -> versions.read(request));
+    }
+
+    @Override
+    public void lock(FileLockRequest request, StreamObserver<PosixLockResponse> out) {
+        CallCompletion.respond(out, () -> fileLocks.handle(request));
     }
 
     @Override

@@ -9,9 +9,9 @@ import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.lock.FileLockTable;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.filer.PosixLockOp;
-import dev.kelpfs.wire.filer.PosixLockRequest;
 import dev.kelpfs.wire.filer.PosixLockResponse;
-import dev.kelpfs.wire.filer.SeaweedFilerGrpc;
+import dev.kelpfs.wire.kelp.EntriesGrpc;
+import dev.kelpfs.wire.kelp.FileLockRequest;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -63,21 +63,22 @@ public final class FileLockRouter {
         this.sinceNanos = ticker.nanos();
     }
 
-    PosixLockResponse handle(PosixLockRequest request) throws IOException, StatusException {
+    PosixLockResponse handle(FileLockRequest request) throws IOException, StatusException {
         Optional<FilerGroup.Leader> leader = leader();
         if (leader.isEmpty() || leader.get().isSelf()) return handle(table(leader), request);
         try {
-            return SeaweedFilerGrpc.newBlockingStub(channels.to(leader.get().address()))
+            return EntriesGrpc.newBlockingStub(channels.to(leader.get().address()))
                     .withDeadlineAfter(RPC_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                    .posixLock(request);
+                    .lock(request);
         } catch (StatusRuntimeException e) {
             throw e.getStatus().asException();
         }
     }
 
-    private PosixLockResponse handle(FileLockTable current, PosixLockRequest request)
+    private PosixLockResponse handle(FileLockTable current, FileLockRequest request)
             throws IOException, StatusException {
-        boolean mayLock = request.getOp() == PosixLockOp.TRY_LOCK || request.getLocksCount() > 0;
+        boolean mayLock = request.getRequest().getOp() == PosixLockOp.TRY_LOCK
+                || request.getRequest().getLocksCount() > 0;
         Optional<PosixLockResponse> response = current.use(mayLock, locks -> LockCalls.file(locks, request));
         if (response.isEmpty()) discard(current);
         // An empty response makes the client try again.

@@ -86,6 +86,7 @@ import dev.kelpfs.wire.filer.UnlockRequest;
 import dev.kelpfs.wire.filer.UnlockResponse;
 import dev.kelpfs.wire.filer.UpdateEntryRequest;
 import dev.kelpfs.wire.filer.UpdateEntryResponse;
+import dev.kelpfs.wire.kelp.FileLockRequest;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.stub.StreamObserver;
@@ -334,7 +335,10 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
 
     @Override
     public void posixLock(PosixLockRequest request, StreamObserver<PosixLockResponse> out) {
-        CallCompletion.respond(out, () -> fileLocks.handle(request));
+        CallCompletion.respond(
+                out,
+                () -> fileLocks.handle(
+                        FileLockRequest.newBuilder().setRequest(request).build()));
     }
 
     @Override

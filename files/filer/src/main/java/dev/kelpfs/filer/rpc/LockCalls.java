@@ -10,6 +10,7 @@ import dev.kelpfs.wire.filer.FindLockOwnerResponse;
 import dev.kelpfs.wire.filer.Lock;
 import dev.kelpfs.wire.filer.LockRequest;
 import dev.kelpfs.wire.filer.LockResponse;
+import dev.kelpfs.wire.filer.PosixLockOp;
 import dev.kelpfs.wire.filer.PosixLockRange;
 import dev.kelpfs.wire.filer.PosixLockRequest;
 import dev.kelpfs.wire.filer.PosixLockResponse;
@@ -19,6 +20,7 @@ import dev.kelpfs.wire.filer.TransferLocksRequest;
 import dev.kelpfs.wire.filer.TransferLocksResponse;
 import dev.kelpfs.wire.filer.UnlockRequest;
 import dev.kelpfs.wire.filer.UnlockResponse;
+import dev.kelpfs.wire.kelp.FileLockRequest;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.IOException;
@@ -114,9 +116,16 @@ final class LockCalls {
         return FindLockOwnerResponse.newBuilder().setOwner(owner).build();
     }
 
-    static PosixLockResponse file(FileLocks files, PosixLockRequest request) throws StatusException {
+    static PosixLockResponse file(FileLocks files, FileLockRequest ordered) throws StatusException {
+        PosixLockRequest request = ordered.getRequest();
         PosixLockRange lock = request.getLock();
         String file = request.getKey();
+        boolean isOrdered = ordered.getSequence() != 0 && request.getOp() != PosixLockOp.GET_LK;
+        if (isOrdered && !files.advance(file, lock.getSid(), ordered.getSequence())) {
+            throw Status.ABORTED
+                    .withDescription("lock request " + ordered.getSequence() + " for " + file + " is stale")
+                    .asException();
+        }
         PosixLockResponse.Builder response = PosixLockResponse.newBuilder();
         switch (request.getOp()) {
             case TRY_LOCK -> {
@@ -137,7 +146,8 @@ final class LockCalls {
             case RELEASE_FLOCK_OWNER ->
                 files.release(file, lock.toBuilder().setIsFlock(true).build());
             case KEEP_ALIVE -> {
-                if (request.getLocksCount() == 0) files.keepAlive(lock.getSid());
+                if (isOrdered) files.restore(file, lock.getSid(), request.getLocksList());
+                else if (request.getLocksCount() == 0) files.keepAlive(lock.getSid());
                 else files.restore(file, request.getLocks(0).getSid(), request.getLocksList());
             }
             case UNRECOGNIZED ->

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * POSIX byte-range and whole-file locks for applications on mount clients. The locks are held only in memory. Clients
@@ -21,6 +23,10 @@ public final class FileLocks {
     private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
     private static final int MAX_LOCKS_PER_FILE = 100_000;
+    /** Bounds the memory for sequence numbers. Those of held locks stay, because every renewal refreshes them. */
+    private static final int MAX_SEQUENCES = 100_000;
+
+    private record Holder(String file, long session) {}
 
     private final Ticker ticker;
     private final long startNanos;
@@ -30,6 +36,10 @@ public final class FileLocks {
     /** Time of each session's last keep-alive or granted lock. */
     @GuardedBy("this")
     private final Map<Long, Long> sessions = new HashMap<>();
+
+    /** The sequence number of each session's last request for a file. */
+    @GuardedBy("this")
+    private final SequencedMap<Holder, Long> sequences = new LinkedHashMap<>();
 
     public FileLocks(Ticker ticker) {
         this(ticker, ticker.nanos());
@@ -65,6 +75,19 @@ public final class FileLocks {
 
         /** The filer is in its lock recovery grace period, or the file has too many locks; the client must retry. */
         record RetryLater() implements Result {}
+    }
+
+    /**
+     * Records the sequence number of a session's request for a file.
+     *
+     * @return false if a later request has already arrived, in which case this one must be dropped
+     */
+    public synchronized boolean advance(String file, long session, long sequence) {
+        Holder holder = new Holder(file, session);
+        if (sequence <= sequences.getOrDefault(holder, 0L)) return false;
+        sequences.putLast(holder, sequence);
+        if (sequences.size() > MAX_SEQUENCES) sequences.pollFirstEntry();
+        return true;
     }
 
     /** Tries to acquire a lock without blocking. Replaces the owner's existing locks on that range. */
