@@ -31,6 +31,8 @@ public enum ErrorCode {
     READ_ONLY,
     /** The file is under retention or a legal hold. */
     WRITE_ONCE,
+    /** A rename or hard link would cross the boundary of a bucket. */
+    CROSS_BUCKET,
     /** The path is locked by a concurrent operation; the request can be retried. */
     BUSY,
     /** The requested events are older than the change log retention. */

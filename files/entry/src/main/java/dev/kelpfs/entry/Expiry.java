@@ -31,7 +31,8 @@ public final class Expiry {
         FuseAttributes attributes = entry.getAttributes();
         if (attributes.getTtlSec() <= 0 || entry.containsExtended(VERSION_KEY)) return Long.MAX_VALUE;
         if (!isGatewayObject(entry)) return attributes.getCrtime() + attributes.getTtlSec();
-        long begin = attributes.getMtime() != 0 ? attributes.getMtime() : attributes.getCrtime();
+        // Clients can set the modification time to the past, which must not expire the file.
+        long begin = Math.max(attributes.getMtime(), attributes.getCrtime());
         return begin + attributes.getTtlSec();
     }
 

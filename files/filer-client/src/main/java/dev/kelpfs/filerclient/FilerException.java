@@ -32,6 +32,8 @@ public final class FilerException extends IOException implements Rejection {
         READ_ONLY,
         /** The file cannot be modified until its retention period ends. */
         WRITE_ONCE,
+        /** A rename or hard link would cross the boundary of a bucket; the file must be copied instead. */
+        CROSS_BUCKET,
         /** A concurrent change is taking too long; try again. */
         BUSY,
         /** The cluster has no space for the data; the message describes what is lacking. */
@@ -119,6 +121,7 @@ public final class FilerException extends IOException implements Rejection {
             case ENTRY_READ_ONLY -> Reason.READ_ONLY;
             case ENTRY_WRITE_ONCE -> Reason.WRITE_ONCE;
             case ENTRY_BUSY -> Reason.BUSY;
+            case ENTRY_CROSS_BUCKET -> Reason.CROSS_BUCKET;
             default -> Reason.REJECTED;
         };
         throw new FilerException(reason, outcome.getReason());
@@ -217,6 +220,7 @@ public final class FilerException extends IOException implements Rejection {
             case READ_ONLY -> Reason.READ_ONLY;
             case WRITE_ONCE -> Reason.WRITE_ONCE;
             case BUSY -> Reason.BUSY;
+            case CROSS_BUCKET -> Reason.CROSS_BUCKET;
             default -> Reason.REJECTED;
         };
     }

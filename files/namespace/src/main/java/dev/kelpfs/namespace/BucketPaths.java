@@ -110,10 +110,25 @@ public record BucketPaths(EntryPath directory) {
      * @throws NamespaceException if the move would leave data in the wrong collection
      */
     void requireMove(EntryPath from, EntryPath to, boolean isDirectory) throws NamespaceException {
-        if (isDirectory && isBucket(from))
-            throw new NamespaceException(Reason.INVALID, from + " is a bucket, and buckets cannot be renamed");
-        if (!of(from).equals(of(to)) || (isDirectory && isBucket(to))) {
-            throw new NamespaceException(Reason.INVALID, "cannot move across a bucket boundary: " + from + " to " + to);
-        }
+        boolean hasBuckets = isDirectory && (holdsBuckets(from) || holdsBuckets(to));
+        if (hasBuckets || !of(from).equals(of(to))) throw crossing(from, to);
+    }
+
+    /**
+     * Validates two names of a hard-linked file.
+     *
+     * @throws NamespaceException if deleting the bucket of one would delete the data of the other
+     */
+    void requireLink(EntryPath one, EntryPath other) throws NamespaceException {
+        if (!of(one).equals(of(other))) throw crossing(one, other);
+    }
+
+    /** Returns whether a directory at this path is a bucket or an ancestor of all buckets. */
+    private boolean holdsBuckets(EntryPath path) {
+        return isBucket(path) || path.equals(directory) || directory.isBelow(path);
+    }
+
+    private static NamespaceException crossing(EntryPath from, EntryPath to) {
+        return new NamespaceException(Reason.CROSS_BUCKET, from + " to " + to + "; copy the data instead");
     }
 }

@@ -28,8 +28,6 @@ public final class Changes {
     private final Map<EntryPath, Entry> released = new HashMap<>();
 
     private final List<FileChunk> copies = new ArrayList<>();
-    /** Moved files whose TTL was shortened, but whose data is still on volumes with the longer TTL. */
-    private final Map<EntryPath, Entry> shortened = new HashMap<>();
 
     Changes(LockedTransaction change, Writes writes, Deletes deletes, MovedFiles moved) {
         this.moved = moved;
@@ -71,14 +69,15 @@ public final class Changes {
      * was stored with.
      */
     private Entry adopted(EntryPath path, Entry entry) throws IOException {
-        if (entry.getChunksCount() == 0) return entry;
+
         for (Map.Entry<EntryPath, Entry> each : released.entrySet()) {
             if (!isSame(each.getValue(), entry) || each.getKey().equals(path)) continue;
             // Lock the path before copying any data, because a missing lock restarts the transaction.
             change.held.require(path);
+            change.moveTargets.add(path);
             Entry adopted = moved.adopted(each.getKey(), path, entry);
             if (!adopted.getChunksList().equals(entry.getChunksList())) copies.addAll(adopted.getChunksList());
-            else if (adopted.getAttributes().getTtlSec() > 0 && !adopted.equals(entry)) shortened.put(path, adopted);
+
             return adopted;
         }
         return entry;
@@ -86,27 +85,20 @@ public final class Changes {
 
     private static boolean isSame(Entry old, Entry entry) {
         return ids(old).equals(ids(entry))
+                && old.getContent().equals(entry.getContent())
                 && old.getExtendedMap().equals(entry.getExtendedMap())
                 && old.getAttributes().getTtlSec() == entry.getAttributes().getTtlSec()
                 && old.getAttributes().getMtime() == entry.getAttributes().getMtime();
     }
 
     /** Returns normalized chunk ids, since clients and the store represent them differently. */
-    static List<Optional<FileId>> ids(Entry entry) {
+    private static List<Optional<FileId>> ids(Entry entry) {
         return entry.getChunksList().stream().map(ChunkIds::of).toList();
     }
 
     /** Deletes the chunks that were copied for an aborted transaction. */
     void abort() {
         if (!copies.isEmpty()) moved.discard(copies);
-    }
-
-    /**
-     * Migrates the data of files whose TTL was shortened. Runs after the commit with no locks held, because it copies
-     * data.
-     */
-    void settle() {
-        shortened.forEach(moved::settle);
     }
 
     /**

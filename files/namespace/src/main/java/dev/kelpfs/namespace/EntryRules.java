@@ -3,6 +3,7 @@ package dev.kelpfs.namespace;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.VisibleChunks;
+import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.ContentAttributes;
@@ -90,6 +91,31 @@ final class EntryRules {
                     path + " has a chunk with invalid file id \"" + chunk.getFileId()
                             + "\"; expected an id such as 3,01637037d6");
         }
+    }
+
+    /**
+     * Restarts the TTL of a file whose whole content was replaced by a writer that kept the old creation time. The TTL
+     * starts when the oldest chunk was written, so that the entry does not outlive its data.
+     */
+    static Entry withRestartedTtl(Optional<Entry> current, Entry next, long nowSeconds) {
+        long created = next.getAttributes().getCrtime();
+        if (next.getAttributes().getTtlSec() <= 0 || current.isEmpty()) return next;
+        Entry old = current.get();
+        if (created != old.getAttributes().getCrtime() || sharesData(old, next) || !hasDifferentData(old, next))
+            return next;
+        long written = next.getChunksList().stream()
+                .mapToLong(chunk -> chunk.getModifiedTsNs() / EpochNanos.PER_SECOND)
+                .filter(seconds -> seconds > 0)
+                .reduce(nowSeconds, Math::min);
+        return next.toBuilder()
+                .setAttributes(next.getAttributes().toBuilder().setCrtime(Math.max(created, written)))
+                .build();
+    }
+
+    /** Returns whether the data differs. Appends and partial overwrites count, not just replacing the whole content. */
+    static boolean hasDifferentData(Entry current, Entry next) {
+        return !current.getContent().equals(next.getContent())
+                || !visibleData(current).equals(visibleData(next));
     }
 
     /** Returns whether a file's new state shares chunks with the old one. */
@@ -207,7 +233,7 @@ final class EntryRules {
     }
 
     /** Returns the id, offset and size of each chunk that is visible to readers. */
-    static List<List<Object>> visibleData(Entry entry) {
+    private static List<List<Object>> visibleData(Entry entry) {
         return withoutHidden(entry).getChunksList().stream()
                 .map(chunk -> List.of(identity(chunk), chunk.getOffset(), chunk.getSize()))
                 .toList();

@@ -1,5 +1,7 @@
 package dev.kelpfs.namespace;
 
+import com.google.protobuf.ByteString;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.ClientChange;
 import dev.kelpfs.namespace.changelog.DroppedCollections;
@@ -10,14 +12,24 @@ import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import java.io.IOException;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * An in-progress change: its locks, its uncommitted steps, and a view of the entries that includes those steps. Not
  * thread-safe.
  */
 final class LockedTransaction {
+    /** The first path at which this transaction wrote each hard-linked file, by link id. */
+    final Map<ByteString, EntryPath> linkedPaths = new HashMap<>();
+
+    /** The new paths of the files that this transaction moves by deleting and recreating them. */
+    final Set<EntryPath> moveTargets = new HashSet<>();
+
     final PathLocks.Held held;
     final Entries entries;
     private final ChangeLog log;

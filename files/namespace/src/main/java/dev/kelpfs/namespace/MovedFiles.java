@@ -3,7 +3,6 @@ package dev.kelpfs.namespace;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.wire.filer.Entry;
@@ -16,10 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the destination's path rules to moved files. Files become write-once if a rule requires it. A TTL inherited
- * from a rule on the old path is replaced by the new path's TTL, and the data is copied to volumes with that TTL. The
- * copy happens before the move if the new TTL is longer and after the move otherwise, so a failure may delay expiry but
- * never causes early deletion. A TTL specified with the upload is preserved.
+ * Applies the destination's path rules to moved files. Files become write-once if a rule requires it. A move never
+ * makes a file expire earlier. If its TTL came from a rule on the old path and the new path's is longer or absent, the
+ * data is first copied to volumes with that TTL. A TTL specified with the upload is preserved.
  *
  * <p>Source: docs/protocol/filer.md, TTL.
  */
@@ -52,7 +50,7 @@ final class MovedFiles {
      *
      * @param isMoved whether the files are already at their new path
      */
-    void protect(EntryPath from, EntryPath to, boolean isMoved) throws NamespaceException, IOException {
+    private void protect(EntryPath from, EntryPath to, boolean isMoved) throws NamespaceException, IOException {
         if (!rules.get().mayProtectBelow(to)) return;
         visit(isMoved ? to : from, (path, file) -> {
             EntryPath old = isMoved ? path.moved(to, from) : path;
@@ -73,8 +71,7 @@ final class MovedFiles {
     }
 
     /**
-     * Applies the new path's TTL to a file that is moved within a transaction. If that TTL is shorter, {@link #settle}
-     * must be called afterwards.
+     * Applies the new path's TTL to a file that is moved within a transaction.
      *
      * @param from the old path
      * @param sent the new entry, with the same data
@@ -84,28 +81,7 @@ final class MovedFiles {
     Entry adopted(EntryPath from, EntryPath to, Entry sent) throws IOException {
         Optional<Ttl> next = ttlAfterMove(from, sent, to);
         if (next.isEmpty()) return sent;
-        List<FileChunk> chunks =
-                livesLonger(sent, next.get()) ? data.copy(to, sent.getChunksList(), next.get()) : sent.getChunksList();
-        return with(sent, chunks, next.get(), entries.nowSeconds());
-    }
-
-    /**
-     * Copies a file's data to volumes with the matching TTL, after a transaction has shortened the file's TTL.
-     *
-     * @param adopted the entry as stored by the transaction; a file modified since then is left alone
-     */
-    void settle(EntryPath path, Entry adopted) {
-        try {
-            Ttl pathTtl = ttl.ofNewFile(path, entries);
-            Optional<Entry> file =
-                    namespace.find(path).filter(now -> Changes.ids(now).equals(Changes.ids(adopted)));
-            if (!pathTtl.isNone() && file.isPresent()) tryChangeTtl(path, path, file.get(), pathTtl);
-        } catch (NamespaceException | IOException e) {
-            LOG.warn(
-                    "{} was moved, but its data remains in volumes that will not expire with it: {}",
-                    path,
-                    e.getMessage());
-        }
+        return with(sent, data.copy(to, sent.getChunksList(), next.get()), next.get(), entries.nowSeconds());
     }
 
     /**
@@ -121,19 +97,12 @@ final class MovedFiles {
     /** Returns the TTL that a file gets when moved, or empty if it keeps its current one. */
     private Optional<Ttl> ttlAfterMove(EntryPath from, Entry file, EntryPath to) throws IOException {
         int now = file.getAttributes().getTtlSec();
+        if (now <= 0) return Optional.empty();
         Ttl oldPathTtl = ttl.ofNewFile(from, entries);
         Ttl newPathTtl = ttl.ofNewFile(to, entries);
-        boolean isExplicit = now > 0 && oldPathTtl.isNone();
-        boolean isSame = newPathTtl.isNone() ? now <= 0 : newPathTtl.duration().toSeconds() == now;
-        boolean endsForOthers = file.getHardLinkCounter() > 1 && !livesLonger(file, newPathTtl);
-        return isExplicit || isSame || endsForOthers || oldPathTtl.equals(newPathTtl)
-                ? Optional.empty()
-                : Optional.of(newPathTtl);
-    }
-
-    private static boolean livesLonger(Entry file, Ttl next) {
-        int now = file.getAttributes().getTtlSec();
-        return now > 0 && (next.isNone() || next.duration().toSeconds() > now);
+        boolean isExplicit = oldPathTtl.isNone();
+        boolean isLonger = newPathTtl.isNone() || newPathTtl.duration().toSeconds() > now;
+        return isLonger && !isExplicit && !oldPathTtl.equals(newPathTtl) ? Optional.of(newPathTtl) : Optional.empty();
     }
 
     /** Deletes data copies that no entry references. */
@@ -145,20 +114,15 @@ final class MovedFiles {
     void extendTtls(EntryPath from, EntryPath to) throws NamespaceException, IOException {
         protect(from, to, false);
         visit(from, (path, file) -> {
-            Optional<Ttl> next = ttlAfterMove(path, file, path.moved(from, to)).filter(time -> livesLonger(file, time));
+            Optional<Ttl> next = ttlAfterMove(path, file, path.moved(from, to));
             if (next.isPresent()) change(path, path.moved(from, to), next.get());
         });
     }
 
-    /** Shortens the TTL of files whose destination has a shorter TTL. Called after the move. */
-    void shortenTtls(EntryPath from, EntryPath to) {
+    /** Protects the files that were written while they were being moved. Called after the move. */
+    void protectMoved(EntryPath from, EntryPath to) {
         try {
             protect(from, to, true);
-            visit(to, (path, file) -> {
-                Optional<Ttl> next =
-                        ttlAfterMove(path.moved(to, from), file, path).filter(time -> !livesLonger(file, time));
-                if (next.isPresent()) change(path, path, next.get());
-            });
         } catch (NamespaceException | IOException e) {
             LOG.warn(
                     "{} was moved to {}, but the new path's rules could not be applied to some files: {}",
@@ -238,12 +202,7 @@ final class MovedFiles {
     private static Entry with(Entry file, List<FileChunk> chunks, Ttl next, long nowSeconds) {
         Entry.Builder changed = file.toBuilder().clearChunks().addAllChunks(chunks);
         int seconds = next.isNone() ? 0 : Math.toIntExact(next.duration().toSeconds());
-        // An S3 object's TTL is measured from its mtime, which clients can see and must not change, so add the object's
-        // age instead.
-        long age = Expiry.isGatewayObject(file) || EntryRules.isGatewayObject(file)
-                ? nowSeconds - file.getAttributes().getMtime()
-                : 0;
-        changed.getAttributesBuilder().setTtlSec(seconds == 0 ? 0 : Math.toIntExact(seconds + Math.max(0, age)));
+        changed.getAttributesBuilder().setTtlSec(seconds);
         if (seconds > 0) changed.getAttributesBuilder().setCrtime(nowSeconds);
         return changed.build();
     }

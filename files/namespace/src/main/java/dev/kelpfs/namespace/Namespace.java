@@ -354,7 +354,7 @@ public final class Namespace implements AutoCloseable {
     }
 
     /**
-     * Renames an entry with the given options. Files get the TTL of their new path, which may require copying their
+     * Renames an entry with the given options. Files get the TTL of their new path if that is longer, which may require copying their
      * data.
      */
     public Optional<SubscribeMetadataResponse> rename(EntryPath from, EntryPath to, RenameOptions options)
@@ -363,7 +363,7 @@ public final class Namespace implements AutoCloseable {
         if (isRejected || !moved.mayChange(from, to)) return move(from, to, options);
         moved.extendTtls(from, to);
         Optional<SubscribeMetadataResponse> event = move(from, to, options);
-        if (event.isPresent()) moved.shortenTtls(from, to);
+        if (event.isPresent()) moved.protectMoved(from, to);
         return event;
     }
 
@@ -415,10 +415,9 @@ public final class Namespace implements AutoCloseable {
 
     private <T> T change(Collection<EntryPath> paths, boolean isFromGateway, Transactional<T> body)
             throws NamespaceException, IOException {
-        Changes[] last = new Changes[1];
-        T outcome = transactions.run(paths, MAX_STEPS_IN_CHANGE, isFromGateway, change -> {
+        return transactions.run(paths, MAX_STEPS_IN_CHANGE, isFromGateway, change -> {
             Changes changes = new Changes(change, writes, deletes, moved);
-            last[0] = changes;
+
             boolean isDecided = false;
             try {
                 T result = body.run(changes);
@@ -432,8 +431,6 @@ public final class Namespace implements AutoCloseable {
                 if (!isDecided) changes.abort();
             }
         });
-        last[0].settle();
-        return outcome;
     }
 
     /**

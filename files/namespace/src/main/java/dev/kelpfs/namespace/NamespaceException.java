@@ -26,6 +26,8 @@ public final class NamespaceException extends Exception implements Rejection {
         READ_ONLY("read only"),
         /** The file cannot be modified until its retention period ends. */
         WRITE_ONCE("operation not permitted"),
+        /** A rename or hard link would cross the boundary of a bucket; the file must be copied instead. */
+        CROSS_BUCKET("cannot cross a bucket boundary"),
         /** The request is invalid or would lose data, regardless of the state of the entries. */
         INVALID("not possible"),
         /** The path is locked by another change; retry later. */

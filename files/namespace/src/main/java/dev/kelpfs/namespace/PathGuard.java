@@ -98,7 +98,7 @@ final class PathGuard {
             requireChangeable(path, current.get(), nowSeconds);
             // A locked object's metadata may change; the S3 gateway enforces its own rules for that.
             boolean isLocked = ObjectLockRules.protects(current.get(), nowSeconds, true);
-            if (isLocked && hasDifferentData(current.get(), next)) throw NamespaceException.locked(path);
+            if (isLocked && EntryRules.hasDifferentData(current.get(), next)) throw NamespaceException.locked(path);
         }
         requireNotHardLinked(path, rule, current, next);
         int maxNameBytes = rule.getMaxFileNameLength();
@@ -108,7 +108,8 @@ final class PathGuard {
         }
         // Treat truncation as a change too: a client replacing a file may truncate it first, and must be rejected
         // before the old content is lost.
-        boolean isChanged = current.isPresent() && !next.hasRemoteEntry() && hasDifferentData(current.get(), next);
+        boolean isChanged =
+                current.isPresent() && !next.hasRemoteEntry() && EntryRules.hasDifferentData(current.get(), next);
         if (rule.getReadOnly() && (isChanged || addsData(current, next))) {
             throw new NamespaceException(Reason.READ_ONLY, rules.get().describeReadOnly(rule));
         }
@@ -128,7 +129,7 @@ final class PathGuard {
                             + " copy the file to modify it");
         }
         boolean isLocked = ObjectLockRules.protects(shared.get(), nowSeconds, true);
-        if (isLocked && hasDifferentData(shared.get(), next)) throw NamespaceException.locked(path);
+        if (isLocked && EntryRules.hasDifferentData(shared.get(), next)) throw NamespaceException.locked(path);
     }
 
     /**
@@ -218,12 +219,6 @@ final class PathGuard {
                 && entries.find(buckets.directory().child(bucket.get()))
                         .filter(BucketPaths::hasLocks)
                         .isPresent();
-    }
-
-    /** Returns whether the data differs. Appends and partial overwrites count, not just replacing the whole content. */
-    private static boolean hasDifferentData(Entry current, Entry next) {
-        return !current.getContent().equals(next.getContent())
-                || !EntryRules.visibleData(current).equals(EntryRules.visibleData(next));
     }
 
     private static boolean addsData(Optional<Entry> current, Entry next) {

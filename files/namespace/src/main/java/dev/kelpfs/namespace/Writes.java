@@ -51,15 +51,23 @@ final class Writes {
         if (ChangeLog.isReservedKey(edited.getHardLinkId()))
             throw new NamespaceException(Reason.INVALID, "the hard link id of " + path + " is reserved for the filer");
         change.held.requireLink(edited);
+        // A link is created by writing both names in one transaction.
+        if (!edited.getHardLinkId().isEmpty())
+            buckets.requireLink(change.linkedPaths.computeIfAbsent(edited.getHardLinkId(), _ -> path), path);
         Optional<Entry> shared =
                 options.isSameContent() ? Optional.empty() : HardLinks.ofOtherLinks(change.entries, current, edited);
         Entry ruled = options.isSameContent() ? edited : PathGuard.keepProtection(rule, shared, edited);
         Entry sent = options.isComplete() ? guard.protect(rule, current, ruled, change.entries.nowSeconds()) : ruled;
-        // Skip the default TTL: internal rewrites set the TTL themselves, and adding a hard link must not make an
+        // Skip the default TTL: internal rewrites set the TTL themselves, and linking or moving must not make an
         // existing file expire.
-        boolean keepsTtl = options.isSameContent() || (current.isEmpty() && shared.isPresent());
+        boolean keepsTtl = options.isSameContent()
+                || change.moveTargets.contains(path)
+                || (current.isEmpty() && shared.isPresent());
         int ttlSeconds = keepsTtl ? sent.getAttributes().getTtlSec() : ttl.ofEntry(path, sent, current, change.entries);
-        Entry all = EntryRules.accept(path, sent, current, ttlSeconds, change.entries.nowSeconds());
+        Entry accepted = EntryRules.accept(path, sent, current, ttlSeconds, change.entries.nowSeconds());
+        Entry all = options.isSameContent()
+                ? accepted
+                : EntryRules.withRestartedTtl(current, accepted, change.entries.nowSeconds());
         Entry visible = options.isSameContent()
                 ? EntryRules.withoutHidden(all)
                 : PathGuard.protectReadOnly(rule, current, EntryRules.withoutHidden(all), change.entries.nowSeconds());

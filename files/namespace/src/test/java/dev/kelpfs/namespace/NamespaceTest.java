@@ -219,9 +219,26 @@ class NamespaceTest {
         assertRejected(Reason.IS_FILE, () -> namespace.rename(path("/d"), path("/g"), Origin.LOCAL));
         assertRejected(Reason.NOT_FOUND, () -> namespace.rename(path("/none"), path("/x"), Origin.LOCAL));
         assertRejected(
-                Reason.INVALID, () -> namespace.rename(path("/buckets/one"), path("/buckets/three"), Origin.LOCAL));
-        assertRejected(
-                Reason.INVALID, () -> namespace.rename(path("/buckets/one/f"), path("/buckets/two/g"), Origin.LOCAL));
+                Reason.CROSS_BUCKET,
+                () -> namespace.rename(path("/buckets/one"), path("/buckets/three"), Origin.LOCAL));
+        assertRejected(Reason.CROSS_BUCKET, () -> namespace.rename(path("/buckets"), path("/former"), Origin.LOCAL));
+        for (String[] pair :
+                new String[][] {{"/buckets/one/f", "/buckets/two/g"}, {"/buckets/one/f", "/h"}, {"/g", "/buckets/one/h"}
+                }) {
+            assertRejected(Reason.CROSS_BUCKET, () -> namespace.rename(path(pair[0]), path(pair[1]), Origin.LOCAL));
+            assertRejected(
+                    Reason.CROSS_BUCKET,
+                    () -> namespace.change(List.of(), changes -> {
+                        Entry linked = changes.find(path(pair[0])).orElseThrow().toBuilder()
+                                .setHardLinkId(ByteString.copyFromUtf8("0123456789abcdef\1"))
+                                .setHardLinkCounter(2)
+                                .build();
+                        changes.create(path(pair[0]), linked, WriteOptions.DEFAULT);
+                        return changes.create(path(pair[1]), linked, WriteOptions.DEFAULT);
+                    }));
+            assertThat(namespace.find(path(pair[0])).orElseThrow().getHardLinkCounter())
+                    .isZero();
+        }
         namespace.rename(path("/d"), path("/da"), Origin.LOCAL);
         assertThat(namespace.find(path("/da/f"))).isPresent();
     }
@@ -321,12 +338,12 @@ class NamespaceTest {
 
     /** Regression test: moved files expired after the TTL of their old path. */
     @Test
-    void movedFilesTakeTtlOfNewPath() throws Exception {
+    void moveOnlyEverExtendsTtl() throws Exception {
         rules = PathRules.parse("""
                 {"version": 1, "locations": [{"locationPrefix": "/tmp/", "ttl": "1m"}, {"locationPrefix": "/logs/", "ttl": "1h"}]}""");
         FileChunk chunk =
                 FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
-        for (String file : List.of("/tmp/x", "/tmp/dir/a/x", "/keep/x", "/keep/dir/x")) {
+        for (String file : List.of("/tmp/x", "/tmp/y", "/logs/z", "/tmp/dir/a/x", "/keep/x", "/keep/dir/x")) {
             namespace.create(path(file), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
         }
         namespace.create(
@@ -338,13 +355,13 @@ class NamespaceTest {
                 WriteOptions.DEFAULT);
         assertThat(ttlOf("/tmp/dir/a/x")).isEqualTo(60);
         String[][] moves = {
-            {"/tmp/x", "/out", "/out", "0"},
-            {"/tmp/dir", "/kept", "/kept/a/x", "0"},
-            {"/keep/x", "/tmp/new", "/tmp/new", "60"},
-            {"/keep/dir", "/logs/dir", "/logs/dir/x", "3600"},
-            {"/logs/dir", "/tmp/dir", "/tmp/dir/x", "60"},
-            {"/tmp/new", "/logs/new", "/logs/new", "3600"},
-            {"/asked", "/elsewhere", "/elsewhere", "300"}
+            {"/tmp/x", "/out", "/out", "0", "copied"},
+            {"/tmp/dir", "/kept", "/kept/a/x", "0", "copied"},
+            {"/keep/x", "/tmp/new", "/tmp/new", "0", ""},
+            {"/keep/dir", "/logs/dir", "/logs/dir/x", "0", ""},
+            {"/logs/z", "/tmp/z", "/tmp/z", "3600", ""},
+            {"/tmp/y", "/logs/y", "/logs/y", "3600", "copied"},
+            {"/asked", "/elsewhere", "/elsewhere", "300", ""}
         };
         for (String[] move : moves) {
             data.copies.clear();
@@ -352,7 +369,7 @@ class NamespaceTest {
             assertThat(ttlOf(move[2])).as("%s after the move", move[2]).isEqualTo(Integer.parseInt(move[3]));
             // The data lives as long as the entry.
             assertThat(data.copies)
-                    .isEqualTo(move[3].equals("300") ? List.of() : List.of(Ttl.covering(Integer.parseInt(move[3]))));
+                    .isEqualTo(move[4].isEmpty() ? List.of() : List.of(Ttl.covering(Integer.parseInt(move[3]))));
         }
     }
 
@@ -364,7 +381,7 @@ class NamespaceTest {
                 FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
         namespace.create(path("/tmp/x"), Entry.newBuilder().addChunks(chunk).build(), WriteOptions.DEFAULT);
         data.copies.clear();
-        for (String[] move : new String[][] {{"/tmp/x", "/kept", "0"}, {"/kept", "/tmp/back", "60"}}) {
+        for (String[] move : new String[][] {{"/tmp/x", "/kept", "0"}, {"/kept", "/tmp/back", "0"}}) {
             namespace.change(List.of(), changes -> {
                 Entry file = changes.find(path(move[0])).orElseThrow();
                 changes.delete(path(move[0]), DeleteOptions.DEFAULT.keepingData());
@@ -373,7 +390,45 @@ class NamespaceTest {
             });
             assertThat(ttlOf(move[1])).as(move[1]).isEqualTo(Integer.parseInt(move[2]));
         }
-        assertThat(data.copies).as("the data lives as long as the entry").containsExactly(Ttl.NONE, Ttl.parse("1m"));
+        assertThat(data.copies).as("the data lives as long as the entry").containsExactly(Ttl.NONE);
+    }
+
+    @Test
+    void rewritingRestartsTtlButAppendingDoesNot() throws Exception {
+        FileChunk first =
+                FileChunk.newBuilder().setFileId("3,01637037d6").setSize(1).build();
+        FileChunk second =
+                first.toBuilder().setFileId("3,02637037d6").setOffset(1).build();
+        FileChunk third = first.toBuilder()
+                .setFileId("3,03637037d6")
+                .setModifiedTsNs((NOW - 5) * 1_000_000_000)
+                .build();
+        namespace.create(
+                path("/f"),
+                file("f", 0600, expiring(NOW - 50)).toBuilder().addChunks(first).build(),
+                WriteOptions.DEFAULT);
+        Written appended = namespace.edit(
+                path("/f"),
+                old -> old.orElseThrow().toBuilder().addChunks(second).build(),
+                WriteOptions.DEFAULT);
+        assertThat(appended.entry().getAttributes().getCrtime()).isEqualTo(NOW - 50);
+        Written rewritten = namespace.edit(
+                path("/f"),
+                old -> old.orElseThrow().toBuilder()
+                        .clearChunks()
+                        .addChunks(third)
+                        .build(),
+                WriteOptions.DEFAULT);
+        assertThat(rewritten.entry().getAttributes().getCrtime()).isEqualTo(NOW - 5);
+    }
+
+    @Test
+    void oldModificationTimeDoesNotExpireObject() throws Exception {
+        Entry object = file("f", 0600, expiring(NOW).setMtime(NOW - 1000)).toBuilder()
+                .putExtended("Seaweed-X-Amz-Owner", ByteString.copyFromUtf8("anna"))
+                .build();
+        namespace.create(path("/f"), object, WriteOptions.DEFAULT);
+        assertThat(namespace.find(path("/f"))).isPresent();
     }
 
     /** Regression test: the rule applied only to uploads. */

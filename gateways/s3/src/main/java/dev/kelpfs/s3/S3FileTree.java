@@ -101,7 +101,7 @@ public final class S3FileTree extends ForwardingFileTree {
             case BUSY -> S3Error.SLOW_DOWN.failure(reason);
             case READ_ONLY, WRITE_ONCE -> S3Error.ACCESS_DENIED.failure(reason);
             case NAME_TOO_LONG -> S3Error.KEY_TOO_LONG.failure(reason);
-            case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY, PRECONDITION_FAILED, REJECTED ->
+            case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY, PRECONDITION_FAILED, CROSS_BUCKET, REJECTED ->
                 S3Error.INVALID_REQUEST.failure(reason);
             case NO_SPACE -> S3Error.SERVICE_UNAVAILABLE.failure("The cluster is out of space: " + reason);
             case UNREACHABLE, OUTCOME_UNKNOWN -> throw failed;

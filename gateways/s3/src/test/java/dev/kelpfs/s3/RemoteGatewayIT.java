@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
+import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.Identities;
@@ -422,10 +423,12 @@ class RemoteGatewayIT {
             return ttlOf("tmp/x") > 0;
         });
         for (S3Client client : List.of(local, remote)) {
-            client.renameObject(request -> request.bucket("moving").key("kept").renameSource("tmp/x"));
+            local.putObject(request -> request.bucket("moving").key("tmp/y"), RequestBody.fromBytes(new byte[5_000]));
+            assertThat(ttlOf("tmp/y")).isPositive();
+            client.renameObject(request -> request.bucket("moving").key("kept").renameSource("tmp/y"));
             assertThat(ttlOf("kept")).isZero();
             client.renameObject(request -> request.bucket("moving").key("tmp/x").renameSource("kept"));
-            assertThat(ttlOf("tmp/x")).isBetween(3_600, 3_700);
+            assertThat(ttlOf("tmp/x")).isZero();
         }
         remote.renameObject(request -> request.bucket("moving").key("fixed/x").renameSource("tmp/x"));
         assertThat(statusOf(() ->
@@ -444,6 +447,32 @@ class RemoteGatewayIT {
                             S3Exception.class,
                             full -> assertThat(full.statusCode()).isEqualTo(503));
         }
+    }
+
+    /** Regression test: a PUT and a DELETE below an empty table removed the table and its namespace. */
+    @Test
+    void keepsEmptyDirectoryThatHasAttributes() throws Exception {
+        local.createBucket(request -> request.bucket("tables"));
+        EntryPath table = EntryPath.parse("/buckets/tables/sales/orders");
+        Entry directory = Entry.newBuilder()
+                .setIsDirectory(true)
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(EntryMode.DIRECTORY | 0755))
+                .putExtended("s3tables.metadata", ByteString.copyFromUtf8("{}"))
+                .build();
+        cluster.files().change(List.of(table), changes -> {
+            changes.put(table, directory);
+            return table;
+        });
+        for (String key : List.of("sales/orders/data/x", "sales/orders/", "sales/orders")) {
+            remote.putObject(request -> request.bucket("tables").key(key), RequestBody.fromString("x"));
+            assertThat(cluster.files().find(table).orElseThrow().getExtendedMap())
+                    .containsKey("s3tables.metadata");
+            remote.deleteObject(request -> request.bucket("tables").key(key));
+            assertThat(cluster.files().find(table).orElseThrow().getExtendedMap())
+                    .as(key)
+                    .isEqualTo(directory.getExtendedMap());
+        }
+        assertThat(cluster.files().find(table.child("data"))).isEmpty();
     }
 
     private static int ttlOf(String key) throws IOException {

@@ -2,6 +2,7 @@ package dev.kelpfs.nio;
 
 import dev.kelpfs.filerclient.FilerException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
@@ -32,6 +33,9 @@ public final class FileSystemErrors {
                         path, null, "write-once: the file cannot be changed until its retention period ends");
             case IS_DIRECTORY -> new FileSystemException(path, null, "is a directory");
             case IS_FILE -> new NotDirectoryException(path);
+            case CROSS_BUCKET ->
+                new AtomicMoveNotSupportedException(
+                        path, null, "cannot rename or link across a bucket boundary; copy the file instead");
             case NAME_TOO_LONG -> new FileSystemException(path, null, "file name too long");
             case PRECONDITION_FAILED, BUSY ->
                 new FileSystemException(path, null, "concurrent modification; try again shortly");

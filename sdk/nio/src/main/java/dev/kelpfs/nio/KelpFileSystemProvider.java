@@ -200,7 +200,7 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
     }
 
     /**
-     * Moves an entry. Within one filer the move is atomic, even for a non-empty directory; across filers, only files
+     * Moves an entry. The move is atomic, even for a non-empty directory. Across filers or a bucket boundary, only files
      * and empty directories can be moved.
      */
     @Override
@@ -211,8 +211,12 @@ public final class KelpFileSystemProvider extends FileSystemProvider {
         boolean replaces = requested.contains(StandardCopyOption.REPLACE_EXISTING)
                 || requested.contains(StandardCopyOption.ATOMIC_MOVE);
         if (from.getFileSystem() == to.getFileSystem()) {
-            from.session().rename(from.entryPath(), to.entryPath(), replaces);
-            return;
+            try {
+                from.session().rename(from.entryPath(), to.entryPath(), replaces);
+                return;
+            } catch (AtomicMoveNotSupportedException e) {
+                if (requested.contains(StandardCopyOption.ATOMIC_MOVE)) throw e;
+            }
         }
         if (requested.contains(StandardCopyOption.ATOMIC_MOVE))
             throw new AtomicMoveNotSupportedException(

@@ -24,7 +24,7 @@ final class FilerErrors {
             case WRITE_ONCE -> rejected.isObjectLock() ? 409 : 403;
             case READ_ONLY -> 507;
             case BUSY -> 503;
-            case INVALID -> 400;
+            case INVALID, CROSS_BUCKET -> 400;
             case NOT_EMPTY -> 500;
         };
         return new HttpException(status, String.valueOf(rejected.getMessage()));
@@ -72,7 +72,7 @@ final class FilerErrors {
     /** Like {@link #of}, but for a move or copy, where invalid requests map to 400. */
     static HttpException ofMove(NamespaceException rejected) {
         return switch (rejected.reason()) {
-            case NOT_FOUND, IS_DIRECTORY, IS_FILE, NOT_EMPTY, INVALID ->
+            case NOT_FOUND, IS_DIRECTORY, IS_FILE, NOT_EMPTY, INVALID, CROSS_BUCKET ->
                 new HttpException(400, String.valueOf(rejected.getMessage()));
             case ALREADY_EXISTS, NAME_TOO_LONG, PRECONDITION_FAILED, WRITE_ONCE, READ_ONLY, BUSY -> of(rejected);
         };

@@ -71,6 +71,7 @@ final class CallCompletion {
                     case READ_ONLY -> ErrorCode.READ_ONLY;
                     case WRITE_ONCE -> ErrorCode.WRITE_ONCE;
                     case BUSY -> ErrorCode.BUSY;
+                    case CROSS_BUCKET -> ErrorCode.CROSS_BUCKET;
                     case INVALID -> ErrorCode.OTHER;
                 };
             case EntryPathException invalid when invalid.isTooLong() -> ErrorCode.NAME_TOO_LONG;

@@ -115,7 +115,7 @@ final class EntryCalls {
             case IS_FILE -> FilerError.EXISTING_IS_FILE;
             case PRECONDITION_FAILED -> FilerError.PRECONDITION_FAILED;
             case NAME_TOO_LONG -> FilerError.ENTRY_NAME_TOO_LONG;
-            case INVALID -> FilerError.OK;
+            case INVALID, CROSS_BUCKET -> FilerError.OK;
             case NOT_FOUND, NOT_EMPTY, READ_ONLY, WRITE_ONCE, BUSY -> throw rejected;
         };
         return response.setError(CallCompletion.inBand(rejected))

@@ -27,6 +27,7 @@ final class MutationStream {
     private static final int EPERM = 1;
     private static final int EIO = 5;
     private static final int EROFS = 30;
+    private static final int EXDEV = 18;
     private static final int ENOTDIR = 20;
     private static final int EISDIR = 21;
     private static final int EINVAL = 22;
@@ -133,6 +134,7 @@ final class MutationStream {
             case IS_FILE -> ENOTDIR;
             case IS_DIRECTORY -> EISDIR;
             case INVALID -> EINVAL;
+            case CROSS_BUCKET -> EXDEV;
             case NAME_TOO_LONG -> ENAMETOOLONG;
             case WRITE_ONCE -> EPERM;
             case READ_ONLY -> EROFS;

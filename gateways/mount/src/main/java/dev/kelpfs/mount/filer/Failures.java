@@ -30,6 +30,7 @@ public final class Failures {
                     case NAME_TOO_LONG -> Errno.ENAMETOOLONG;
                     case READ_ONLY -> Errno.EROFS;
                     case WRITE_ONCE -> Errno.EPERM;
+                    case CROSS_BUCKET -> Errno.EXDEV;
                     case BUSY -> Errno.EBUSY;
                     case NO_SPACE -> Errno.ENOSPC;
                     case PRECONDITION_FAILED, REJECTED, UNREACHABLE, OUTCOME_UNKNOWN -> Errno.EIO;

@@ -70,7 +70,7 @@ final class KeyExpiry {
 
         void add(StoredObject version, boolean isLatest) {
             Instant since =
-                    isLatest ? version.modified() : version.noncurrentSince().orElse(nextWritten);
+                    isLatest ? version.arrived() : version.noncurrentSince().orElse(nextWritten);
             boolean isExpired = isLatest
                     ? isExpired(version)
                     : rules.stream().anyMatch(rule -> rule.expires(version, since, older, now));
@@ -89,7 +89,7 @@ final class KeyExpiry {
                 if (isExpired) noncurrent.add(version.versionId());
                 older++;
             }
-            nextWritten = version.modified();
+            nextWritten = version.arrived();
         }
     }
 

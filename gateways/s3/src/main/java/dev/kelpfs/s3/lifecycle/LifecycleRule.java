@@ -81,7 +81,7 @@ record LifecycleRule(
     /** Returns when the current version expires, or empty if this rule does not expire it. */
     Optional<Instant> expiry(StoredObject object) {
         if (!isEnabled || !filter.matches(object)) return Optional.empty();
-        return expiration.days > 0 ? Optional.of(end(object.modified(), expiration.days, day)) : expiration.date;
+        return expiration.days > 0 ? Optional.of(end(object.arrived(), expiration.days, day)) : expiration.date;
     }
 
     /** Returns whether to remove a delete marker that is the only version of its object. */

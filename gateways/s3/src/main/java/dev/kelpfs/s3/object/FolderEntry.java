@@ -3,9 +3,13 @@ package dev.kelpfs.s3.object;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.ImpliedDirectory;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,7 +20,7 @@ import java.util.Set;
  *
  * <p>Source: docs/protocol/s3.md, Keys that end in a slash.
  *
- * @param directory the bare directory entry, without object data
+ * @param directory the directory entry with its own attributes, without object data
  * @param object the object without a trailing slash
  * @param marker the object with a trailing slash
  */
@@ -30,10 +34,27 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
      */
     private static final String MARKER = "Kelp-Folder-Marker";
 
+    /**
+     * The attribute that lists, one per line, the attributes that belong to the directory rather than to its objects,
+     * such as the metadata of a table.
+     */
+    private static final String OWN = "Kelp-Folder-Attributes";
+
     private static final Set<String> FOLDER_TYPES = Set.of("httpd/unix-directory", "application/x-directory");
 
-    static FolderEntry of(Entry entry) {
+    static FolderEntry of(Entry stored) {
+        boolean isObject = stored.getChunksCount() > 0 || stored.containsExtended(ObjectAttributes.ETAG);
+        if (!isObject && !stored.containsExtended(MARKER) && !isMarker(stored))
+            return new FolderEntry(ImpliedDirectory.unmark(stored), Optional.empty(), Optional.empty());
+        Entry.Builder objects = stored.toBuilder().removeExtended(OWN);
+        Map<String, ByteString> own = new HashMap<>();
+        for (String name : ObjectAttributes.text(stored.getExtendedMap(), OWN).split("\n")) {
+            if (stored.containsExtended(name)) own.put(name, stored.getExtendedOrThrow(name));
+            objects.removeExtended(name);
+        }
+        Entry entry = objects.build();
         Entry plain = Entry.newBuilder()
+                .putAllExtended(own)
                 .setName(entry.getName())
                 .setIsDirectory(true)
                 .setAttributes(FuseAttributes.newBuilder()
@@ -50,8 +71,7 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
                 : entry.toBuilder().removeExtended(MARKER).build();
         if (marker != null && !marker.isEmpty()) return new FolderEntry(plain, Optional.of(embedded), parse(marker));
         if (marker != null || isMarker(entry)) return new FolderEntry(plain, Optional.empty(), Optional.of(embedded));
-        boolean isObject = entry.getChunksCount() > 0 || entry.containsExtended(ObjectAttributes.ETAG);
-        return new FolderEntry(plain, isObject ? Optional.of(embedded) : Optional.empty(), Optional.empty());
+        return new FolderEntry(plain, Optional.of(embedded), Optional.empty());
     }
 
     /** Returns whether SeaweedFS created this directory as an object with a trailing slash, whose content is inline. */
@@ -81,6 +101,11 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
         return object.isEmpty() && marker.isEmpty();
     }
 
+    /** Returns whether nothing is lost if the directory is removed once it is empty. */
+    boolean isDisposable() {
+        return isPlain() && directory.getExtendedCount() == 0 && directory.getQuota() == 0;
+    }
+
     /**
      * Returns the directory entry in its stored form.
      *
@@ -102,6 +127,12 @@ record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entry> mark
         entry.setAttributes(entry.getAttributes().toBuilder().setFileMode(mode).setTtlSec(0));
         marker.ifPresent(
                 each -> entry.putExtended(MARKER, object.isPresent() ? each.toByteString() : ByteString.EMPTY));
+        List<String> own = directory.getExtendedMap().keySet().stream()
+                .filter(name -> !entry.containsExtended(name))
+                .sorted()
+                .toList();
+        own.forEach(name -> entry.putExtended(name, directory.getExtendedOrThrow(name)));
+        if (!own.isEmpty()) entry.putExtended(OWN, ByteString.copyFromUtf8(String.join("\n", own)));
         return entry.build();
     }
 }

@@ -349,7 +349,7 @@ public final class ObjectTree {
         else PlainObjects.delete(changes, location);
     }
 
-    /** Removes empty parent directories of a deleted object, unless they are objects themselves. */
+    /** Removes empty parent directories of a deleted object, unless they are objects or carry attributes. */
     public void removeEmptyFolders(ObjectAddress deleted) throws IOException {
         EntryPath bucketPath = bucket(deleted.bucket());
         for (EntryPath folder = location(deleted).directory(); folder.isBelow(bucketPath); folder = folder.parent()) {
@@ -359,7 +359,7 @@ public final class ObjectTree {
                 Optional<Entry> entry = changes.find(each);
                 if (entry.isEmpty()) return true;
                 boolean isUnused = EntryMode.isDirectory(entry.get())
-                        && FolderEntry.of(entry.get()).isPlain()
+                        && FolderEntry.of(entry.get()).isDisposable()
                         && changes.isEmpty(each);
                 if (isUnused) changes.delete(each);
                 return isUnused;

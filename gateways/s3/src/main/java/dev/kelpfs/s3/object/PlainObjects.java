@@ -85,7 +85,7 @@ final class PlainObjects {
         FolderEntry folder = FolderEntry.of(current.get());
         FolderEntry rest =
                 location.isMarker() ? folder.withMarker(Optional.empty()) : folder.withObject(Optional.empty());
-        if (rest.isPlain() && changes.isEmpty(location.object())) changes.delete(location.object());
+        if (rest.isDisposable() && changes.isEmpty(location.object())) changes.delete(location.object());
         else changes.put(location.object(), rest.toEntry());
     }
 }

@@ -85,6 +85,18 @@ public record StoredObject(String key, Entry entry) {
                 entry.getAttributes().getMtime(), entry.getAttributes().getMtimeNs());
     }
 
+    /**
+     * Returns when the object was stored or last changed, from which its age counts. Unlike {@link #modified}, clients
+     * of the file protocols cannot set this to the past, as {@code cp -p} does.
+     */
+    public Instant arrived() {
+        long changed = Math.max(
+                entry.getAttributes().getCrtime(), entry.getAttributes().getCtime());
+        return changed > modifiedSeconds()
+                ? Instant.ofEpochSecond(changed, entry.getAttributes().getCtimeNs())
+                : modified();
+    }
+
     public String mime() {
         // The filer does not store this default type.
         return entry.getAttributes().getMime().isEmpty()

@@ -48,6 +48,19 @@ class LifecycleRulesTest {
     }
 
     @Test
+    void ageCountsFromArrivalOfFileWithOldModificationTime() {
+        LifecycleRule rule = rules("<Status>Enabled</Status><Filter/><Expiration><Days>2</Days></Expiration>")
+                .getFirst();
+        Entry copied = Entry.newBuilder()
+                .setAttributes(FuseAttributes.newBuilder()
+                        .setMtime(1000)
+                        .setCrtime(2000)
+                        .setCtime(NOON.getEpochSecond()))
+                .build();
+        assertThat(rule.expiry(new StoredObject("k", copied))).contains(Instant.parse("2026-03-04T00:00:00Z"));
+    }
+
+    @Test
     void roundsExpirationToCustomDayLength() {
         LifecycleRule rule = rules("<Status>Enabled</Status><Filter/><Expiration><Days>2</Days></Expiration>")
                 .getFirst()

@@ -71,11 +71,15 @@ final class RuleEffects {
             case WRITE_ONCE -> isUnderRule == file.getWormEnforcedAtTsNs() > 0 ? "" : "is protected: " + !isUnderRule;
             case TIME_TO_LIVE -> {
                 boolean hasTtl = file.getAttributes().getTtlSec() > 0;
-                if (isUnderRule != hasTtl)
+                // Moving a file in sets no TTL.
+                Operation operation = result.cell.operation();
+                boolean wasMoved = !operation.storesData() && !operation.deletes() && path.startsWith(operation.to);
+                boolean expires = isUnderRule && !wasMoved;
+                if (expires != hasTtl)
                     yield "has a TTL of " + file.getAttributes().getTtlSec() + " seconds";
                 boolean dataHasTtl = file.getChunksList().stream()
                         .anyMatch(chunk -> replicas(chunk, volumes).volume.getTtl() != 0);
-                yield dataHasTtl == isUnderRule ? "" : "has data with a different TTL";
+                yield dataHasTtl == expires ? "" : "has data with a different TTL";
             }
             case PLACE -> {
                 if (!isUnderRule || !result.cell.operation().storesData()) yield "";
