@@ -26,6 +26,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-namespace</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
+    <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-master</artifactId><scope>test</scope></dependency>

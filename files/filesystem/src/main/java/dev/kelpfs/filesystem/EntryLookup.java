@@ -19,7 +19,7 @@ public interface EntryLookup {
      * Returns a lookup that runs within a transaction and locks the entries it finds. Listings do not see the
      * transaction's own writes, so list a directory after looking it up and before making any changes.
      */
-    static EntryLookup in(Changes changes, FileTree files) {
+    static EntryLookup in(Changes changes, EntryLookup files) {
         return new EntryLookup() {
             @Override
             public Optional<Entry> find(EntryPath path) throws IOException {

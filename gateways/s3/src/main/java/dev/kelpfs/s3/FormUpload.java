@@ -1,16 +1,17 @@
 package dev.kelpfs.s3;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.s3.body.ChecksumStream;
 import dev.kelpfs.s3.encryption.Encryption;
 import dev.kelpfs.s3.object.ObjectAttributes;
+import dev.kelpfs.s3.object.ObjectHeaders;
 import dev.kelpfs.s3.object.ObjectTags;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.object.ObjectWriter;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.object.UploadAttributes;
 import dev.kelpfs.s3.operation.Permissions;
 import dev.kelpfs.s3.operation.S3Call;
@@ -130,7 +131,7 @@ final class FormUpload {
                 current -> {});
         String path = call.request().path().replaceAll("/+$", "") + "/" + key;
         String url = BucketHosts.url(call.request(), access.isSecure(call.request()), path);
-        return stored.describeNew(response(form, call.bucket(), sentKey, url, stored));
+        return ObjectHeaders.describeNew(stored, response(form, call.bucket(), sentKey, url, stored));
     }
 
     /**

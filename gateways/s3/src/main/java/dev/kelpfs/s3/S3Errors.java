@@ -3,6 +3,7 @@ package dev.kelpfs.s3;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.core.ConflictingStateException;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.filesystem.object.ObjectException;
 import dev.kelpfs.http.ErrorResponses;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
@@ -80,6 +81,7 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
     private static S3Exception s3Exception(Throwable failure) {
         return switch (failure) {
             case S3Exception rejected -> rejected;
+            case ObjectException rejected -> of(rejected);
             case RequestBodyException body ->
                 switch (body.status()) {
                     case 408 -> S3Error.REQUEST_TIMEOUT.failure();
@@ -116,5 +118,22 @@ record S3Errors(RequestIds ids, BucketHosts hosts) implements ErrorResponses {
                 || status == 503
                 || failure.reason() == KelpException.Reason.UNAVAILABLE
                 || failure.getCause() instanceof IOException;
+    }
+
+    /** Returns the S3 error for a rejection by a bucket's rules or keys. */
+    static S3Exception of(ObjectException rejected) {
+        S3Error error = switch (rejected.error()) {
+            case ACCESS_DENIED, QUOTA_EXCEEDED -> S3Error.ACCESS_DENIED;
+            case INVALID_ARGUMENT -> S3Error.INVALID_ARGUMENT;
+            case KEY_TOO_LONG -> S3Error.KEY_TOO_LONG;
+            case NOT_IMPLEMENTED -> S3Error.NOT_IMPLEMENTED;
+            case SLOW_DOWN -> S3Error.SLOW_DOWN;
+            case KMS_NOT_FOUND -> S3Error.KMS_NOT_FOUND;
+            case KMS_DISABLED -> S3Error.KMS_DISABLED;
+            case KMS_INVALID_STATE -> S3Error.KMS_INVALID_STATE;
+            case SERVICE_UNAVAILABLE -> S3Error.SERVICE_UNAVAILABLE;
+            case INTERNAL_ERROR -> S3Error.INTERNAL_ERROR;
+        };
+        return error == S3Error.INTERNAL_ERROR ? error.failure() : error.failure(rejected.reason());
     }
 }

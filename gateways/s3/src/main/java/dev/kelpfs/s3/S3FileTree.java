@@ -8,6 +8,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForwardingFileTree;
+import dev.kelpfs.filesystem.object.ObjectException;
 import dev.kelpfs.fs.Changes.Step;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.S3Exception;
@@ -31,6 +32,8 @@ public final class S3FileTree extends ForwardingFileTree {
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
         try {
             return changeObjects(paths, step);
+        } catch (ObjectException e) {
+            throw S3Errors.of(e);
         } catch (FilerException e) {
             throw toS3Exception(e);
         }

@@ -2,6 +2,7 @@ package dev.kelpfs.s3;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.kelpfs.filesystem.object.ObjectException;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.RequestIds;
@@ -194,9 +195,13 @@ final class S3Gateway implements BlockingHandler {
                 request, address, parameters, caller, isAnonymous, permissions, sender.payload(), body, early);
         S3Handler handler = requireNonNull(handlers.get(operation));
         Optional<EventOrigin> origin = origin(exchange, operation, caller);
-        return services.uploads.admit(
-                request,
-                () -> origin.isPresent() ? origin.get().during(() -> handler.handle(call)) : handler.handle(call));
+        try {
+            return services.uploads.admit(
+                    request,
+                    () -> origin.isPresent() ? origin.get().during(() -> handler.handle(call)) : handler.handle(call));
+        } catch (ObjectException e) {
+            throw S3Errors.of(e);
+        }
     }
 
     /**

@@ -5,8 +5,8 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.KnownKey;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.core.tls.TlsSettings;
-import dev.kelpfs.s3.encryption.KeySource;
-import dev.kelpfs.s3.kms.KmsSettings;
+import dev.kelpfs.filesystem.encryption.KeySource;
+import dev.kelpfs.filesystem.kms.KmsSettings;
 import java.util.List;
 import java.util.stream.Stream;
 

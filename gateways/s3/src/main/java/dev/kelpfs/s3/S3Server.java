@@ -17,6 +17,9 @@ import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.LocalFileTree;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.RemoteFileTree;
+import dev.kelpfs.filesystem.encryption.ObjectKeys;
+import dev.kelpfs.filesystem.kms.KeyManagement;
+import dev.kelpfs.filesystem.quota.QuotaFileTree;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.ExchangeObserver;
@@ -35,11 +38,9 @@ import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.s3.acl.AclRequests;
 import dev.kelpfs.s3.encryption.Encryption;
 import dev.kelpfs.s3.event.OriginFileTree;
-import dev.kelpfs.s3.kms.KeyManagement;
 import dev.kelpfs.s3.lifecycle.ExpirationHeader;
 import dev.kelpfs.s3.lifecycle.LifecycleHandlers;
 import dev.kelpfs.s3.lifecycle.LifecycleRun;
-import dev.kelpfs.s3.limit.QuotaFileTree;
 import dev.kelpfs.s3.limit.RequestLimits;
 import dev.kelpfs.s3.listing.ListingHandlers;
 import dev.kelpfs.s3.listing.VersionListing;
@@ -222,12 +223,12 @@ public final class S3Server implements AutoCloseable {
                 .service()
                 .map(service -> server.addComponent(
                         KeyManagement.start(service, server.environment().ticker())));
-        Encryption encryption = new Encryption(
+        Encryption encryption = new Encryption(new ObjectKeys(
                 files,
                 config.get(S3Config.ENCRYPTION),
                 keys,
                 server.environment().clock(),
-                server.environment().random());
+                server.environment().random()));
         Authorizer access = new Authorizer(
                 tree,
                 server.environment().clock(),

@@ -7,12 +7,11 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForwardingFileTree;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.s3.lifecycle.LifecycleRun;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.ObjectWriter;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
@@ -535,7 +534,7 @@ class VersionsIT {
         };
         ObjectTree tree = new ObjectTree(new BucketCacheTree(counted), InstantSource.system(), new Random());
         Entry empty = Entry.newBuilder()
-                .setAttributes(ObjectWriter.times(Instant.now()))
+                .setAttributes(StoredObject.times(Instant.now()))
                 .build();
 
         ObjectAddress address = new ObjectAddress("switched", "k");

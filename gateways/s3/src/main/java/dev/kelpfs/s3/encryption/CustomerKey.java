@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.encryption;
 
+import dev.kelpfs.chunks.CounterMode;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.s3.protocol.S3Error;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -51,7 +52,7 @@ record CustomerKey(byte[] bytes, String md5) {
         if (md5.isEmpty())
             throw S3Error.INVALID_ARGUMENT.failure(ERROR_PREFIX + "the client calculated MD5 of the secret key.");
         byte[] bytes = decoded(key);
-        if (bytes.length != Aes.KEY_BYTES) {
+        if (bytes.length != CounterMode.KEY_BYTES) {
             throw S3Error.INVALID_ARGUMENT.failure("The secret key was invalid for the specified algorithm.");
         }
         if (MessageDigest.isEqual(Md5.of(bytes), decoded(md5))) return Optional.of(new CustomerKey(bytes, md5));

@@ -1,6 +1,5 @@
 /**
- * Encrypts and decrypts objects with server-managed or customer-provided keys. Start at
- * {@link dev.kelpfs.s3.encryption.Encryption}.
+ * The request and response headers of server-side encryption. Start at {@link dev.kelpfs.s3.encryption.Encryption}.
  *
  * <p>Source: docs/protocol/s3.md, Encryption.
  */

@@ -5,12 +5,13 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.object.KeyLocation;
+import dev.kelpfs.filesystem.object.PlainObjects;
+import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.filesystem.object.VersionFolder;
+import dev.kelpfs.filesystem.object.VersionId;
 import dev.kelpfs.s3.acl.AccessControlList;
 import dev.kelpfs.s3.object.ObjectTags;
-import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.StoredObject;
-import dev.kelpfs.s3.version.VersionFolder;
-import dev.kelpfs.s3.version.VersionId;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
@@ -78,10 +79,10 @@ public final class ObjectChanges {
         if (versions >= 0 && key.startsWith(VersionFolder.fileName(""), key.lastIndexOf('/') + 1)) {
             String objectKey = key.substring(0, versions);
             objects.put(objectKey, new StoredObject(objectKey, entry));
-        } else if (!ObjectTree.isReserved(key)) {
-            ObjectTree.at(entry, false).ifPresent(found -> objects.put(key, new StoredObject(key, found)));
+        } else if (!KeyLocation.isReserved(key)) {
+            PlainObjects.at(entry, false).ifPresent(found -> objects.put(key, new StoredObject(key, found)));
             if (EntryMode.isDirectory(entry)) {
-                ObjectTree.at(entry, true)
+                PlainObjects.at(entry, true)
                         .ifPresent(found -> objects.put(key + "/", new StoredObject(key + "/", found)));
             }
         }

@@ -2,8 +2,8 @@ package dev.kelpfs.s3.event;
 
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonText;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.object.ObjectAttributes;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.protocol.UriEncoding;
 import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.s3.setting.BucketConfiguration;

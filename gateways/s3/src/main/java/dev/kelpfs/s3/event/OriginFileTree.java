@@ -4,10 +4,10 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.ForwardingFileTree;
+import dev.kelpfs.filesystem.object.KeyLocation;
+import dev.kelpfs.filesystem.object.VersionFolder;
 import dev.kelpfs.fs.Changes;
 import dev.kelpfs.fs.Changes.Step;
-import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.version.VersionFolder;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Collection;
@@ -33,7 +33,7 @@ public final class OriginFileTree extends ForwardingFileTree {
         if (!path.isBelow(buckets()) || path.isIn(buckets())) return false;
         String rest = path.toString().substring(buckets().toString().length() + 1);
         EntryPath directory = buckets().child(rest.substring(0, rest.indexOf('/')));
-        if (path.isBelow(directory.child(ObjectTree.UPLOADS))) return false;
+        if (path.isBelow(directory.child(KeyLocation.UPLOADS))) return false;
         Optional<Entry> bucket = find(directory);
         return bucket.isPresent() && bucket.get().containsExtended(EventRule.ATTRIBUTE);
     }

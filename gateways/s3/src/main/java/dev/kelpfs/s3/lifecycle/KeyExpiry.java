@@ -1,11 +1,11 @@
 package dev.kelpfs.s3.lifecycle;
 
+import dev.kelpfs.filesystem.object.ObjectLock;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.fs.Changes;
 import dev.kelpfs.s3.listing.BucketWalk;
-import dev.kelpfs.s3.lock.ObjectLock;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import java.io.IOException;
 import java.time.Instant;

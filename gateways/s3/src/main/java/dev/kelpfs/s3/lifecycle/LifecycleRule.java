@@ -1,7 +1,7 @@
 package dev.kelpfs.s3.lifecycle;
 
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.object.ObjectTags;
-import dev.kelpfs.s3.object.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

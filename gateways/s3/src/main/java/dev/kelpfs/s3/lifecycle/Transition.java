@@ -1,6 +1,6 @@
 package dev.kelpfs.s3.lifecycle;
 
-import dev.kelpfs.s3.object.StoredObject;
+import dev.kelpfs.filesystem.object.StoredObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

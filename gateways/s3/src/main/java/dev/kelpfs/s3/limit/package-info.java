@@ -1,6 +1,5 @@
 /**
- * Limits on concurrent requests ({@link dev.kelpfs.s3.limit.RequestLimits}) and on bucket size
- * ({@link dev.kelpfs.s3.limit.QuotaFileTree}).
+ * Limits on concurrent requests. Start at {@link dev.kelpfs.s3.limit.RequestLimits}.
  *
  * <p>Source: docs/protocol/s3.md, Limits.
  */

@@ -5,8 +5,9 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameOrder;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.version.VersionFolder;
+import dev.kelpfs.filesystem.object.KeyLocation;
+import dev.kelpfs.filesystem.object.PlainObjects;
+import dev.kelpfs.filesystem.object.VersionFolder;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -135,7 +136,7 @@ final class KeyWalk {
 
         private boolean take(Entry entry, VersionedNames names) {
             String name = entry.getName();
-            if (start.isEmpty() && name.equals(ObjectTree.UPLOADS)) return true;
+            if (start.isEmpty() && name.equals(KeyLocation.UPLOADS)) return true;
             try {
                 if (!isVersioned) return emitObject(entry, Optional.empty());
                 for (String key : names.before(name)) {
@@ -158,7 +159,7 @@ final class KeyWalk {
         }
 
         private boolean emitObject(Entry entry, Optional<Entry> versions) throws IOException {
-            Optional<Entry> object = ObjectTree.at(entry, false);
+            Optional<Entry> object = PlainObjects.at(entry, false);
             boolean isKey = object.isPresent() || versions.isPresent();
             boolean shouldContinue = isKey ? emit(entry.getName(), object, versions) : openUntil(entry.getName());
             if (EntryMode.isDirectory(entry)) pending.add(new Folder(entry.getName(), entry, ""));
@@ -180,7 +181,7 @@ final class KeyWalk {
         private boolean open(Folder folder) throws IOException {
             Level child = new Level(directory.child(folder.name), start + folder.name + "/");
             if (folder.from.isEmpty()) {
-                Optional<Entry> marker = ObjectTree.at(folder.entry, true);
+                Optional<Entry> marker = PlainObjects.at(folder.entry, true);
                 Optional<Entry> versions = isVersioned ? child.folder(VersionFolder.SUFFIX) : Optional.empty();
                 boolean isKey = marker.isPresent() || versions.isPresent();
                 if (isKey && !visitor.visit(child.start, marker, versions)) return false;

@@ -1,12 +1,12 @@
 package dev.kelpfs.s3.listing;
 
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.acl.AclRequests;
 import dev.kelpfs.s3.listing.ListingPage.Item;
 import dev.kelpfs.s3.listing.ListingPage.Query;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.ContinuationToken;
 import dev.kelpfs.s3.protocol.KeyEncoding;

@@ -1,17 +1,17 @@
 package dev.kelpfs.s3.listing;
 
+import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.filesystem.object.VersionId;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.acl.AclRequests;
 import dev.kelpfs.s3.listing.VersionPage.Item;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.KeyEncoding;
 import dev.kelpfs.s3.protocol.Numbers;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.s3.protocol.XmlWriter;
-import dev.kelpfs.s3.version.VersionId;
 import java.io.IOException;
 
 /** Handles ListObjectVersions. Thread-safe. */

@@ -1,7 +1,7 @@
 package dev.kelpfs.s3.listing;
 
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;

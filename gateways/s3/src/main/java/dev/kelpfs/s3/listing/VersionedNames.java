@@ -1,6 +1,6 @@
 package dev.kelpfs.s3.listing;
 
-import dev.kelpfs.s3.version.VersionFolder;
+import dev.kelpfs.filesystem.object.VersionFolder;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,13 +1,19 @@
 package dev.kelpfs.s3.lock;
 
+import com.google.protobuf.ByteString;
+import dev.kelpfs.filesystem.object.ObjectLock;
+import dev.kelpfs.filesystem.object.Retention;
+import dev.kelpfs.filesystem.object.Versioning;
 import dev.kelpfs.s3.protocol.S3Error;
-import dev.kelpfs.s3.version.Versioning;
+import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.wire.filer.Entry;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 
-/** Parses the Object Lock headers of a request that creates an object. */
+/** The Object Lock headers of requests and responses. */
 public final class LockHeaders {
     private static final String MODE = "x-amz-object-lock-mode";
     private static final String UNTIL = "x-amz-object-lock-retain-until-date";
@@ -31,13 +37,14 @@ public final class LockHeaders {
         if (mode.isPresent() != until.isPresent()) {
             throw S3Error.INVALID_ARGUMENT.failure(UNTIL + " and " + MODE + " must both be supplied");
         }
-        Optional<Retention> retention = mode.map(name -> new Retention(
+        Optional<Retention> retention = mode.map(name -> LockDocuments.requireFuture(
+                new Retention(
                         Retention.Mode.of(name)
                                 .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure("Unknown wormMode directive.")),
-                        Retention.time(until.orElseThrow())
+                        LockDocuments.time(until.orElseThrow())
                                 .orElseThrow(() -> S3Error.INVALID_ARGUMENT.failure(
-                                        UNTIL + " must be a timestamp such as 2030-12-31T00:00:00Z")))
-                .requireFuture(now));
+                                        UNTIL + " must be a timestamp such as 2030-12-31T00:00:00Z"))),
+                now));
         return new ObjectLock(retention, hold.map(LockHeaders::isOn));
     }
 
@@ -54,5 +61,31 @@ public final class LockHeaders {
     public static void requireLock(Entry bucket) {
         if (bucket.containsExtended(Versioning.LOCK_ATTRIBUTE)) return;
         throw S3Error.INVALID_REQUEST.failure("Bucket is missing Object Lock Configuration");
+    }
+
+    /** Returns the response headers that report a lock state. */
+    public static Map<String, String> of(ObjectLock lock) {
+        Map<String, String> headers = new LinkedHashMap<>();
+        lock.retention().ifPresent(each -> {
+            headers.put("x-amz-object-lock-mode", each.mode().name());
+            headers.put("x-amz-object-lock-retain-until-date", XmlResponses.time(each.until()));
+        });
+        lock.hold().ifPresent(isOn -> headers.put("x-amz-object-lock-legal-hold", isOn ? "ON" : "OFF"));
+        return headers;
+    }
+
+    /**
+     * Returns the versioning attributes for a new bucket.
+     *
+     * @param lockEnabled the value of the {@code x-amz-bucket-object-lock-enabled} header
+     */
+    public static Map<String, ByteString> atCreation(String lockEnabled) {
+        if (lockEnabled.isEmpty() || lockEnabled.equalsIgnoreCase("false")) return Map.of();
+        if (!lockEnabled.equalsIgnoreCase("true")) {
+            throw S3Error.INVALID_ARGUMENT.failure(
+                    "x-amz-bucket-object-lock-enabled must be true or false, got " + lockEnabled);
+        }
+        ByteString enabled = ByteString.copyFromUtf8(Versioning.ENABLED.status());
+        return Map.of(Versioning.ATTRIBUTE, enabled, Versioning.LOCK_ATTRIBUTE, enabled);
     }
 }

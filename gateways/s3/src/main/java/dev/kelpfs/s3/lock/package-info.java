@@ -1,6 +1,5 @@
 /**
- * Object Lock: versions that cannot be deleted before a given date or while under a legal hold. Contains only
- * side-effect-free rules and their documents. Start at {@link dev.kelpfs.s3.lock.ObjectLock}.
+ * The headers and documents of Object Lock. Its rules are in {@link dev.kelpfs.filesystem.object.ObjectLock}.
  *
  * <p>Source: docs/protocol/s3.md, Object Lock.
  */

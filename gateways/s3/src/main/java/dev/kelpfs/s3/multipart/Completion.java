@@ -5,15 +5,16 @@ import dev.kelpfs.core.Md5;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.encryption.EncryptionAttributes;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.body.PartChecksums;
-import dev.kelpfs.s3.encryption.EncryptionAttributes;
+import dev.kelpfs.s3.encryption.EncryptionHeaders;
 import dev.kelpfs.s3.object.Conditions;
 import dev.kelpfs.s3.object.ObjectAttributes;
+import dev.kelpfs.s3.object.ObjectHeaders;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.ObjectWriter;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.BucketHosts;
 import dev.kelpfs.s3.protocol.Numbers;
@@ -86,8 +87,8 @@ public final class Completion {
         ObjectAttributes.checksum(object.entry().getExtendedMap())
                 .ifPresent(
                         sum -> xml.text(sum.algorithm().element(), sum.value()).text("ChecksumType", sum.type()));
-        Response response = object.describeNew(XmlResponses.of(xml));
-        EncryptionAttributes.describe(response, object.entry().getExtendedMap());
+        Response response = ObjectHeaders.describeNew(object, XmlResponses.of(xml));
+        EncryptionHeaders.describe(response, object.entry().getExtendedMap());
         return response;
     }
 
@@ -99,7 +100,7 @@ public final class Completion {
     private StoredObject complete(S3Call call, List<XmlElement> requested) throws IOException {
         EntryPath path = uploads.path(call);
         Entry initiated = uploads.require(call);
-        call.early().allow(head -> EncryptionAttributes.describe(head, initiated.getExtendedMap()));
+        call.early().allow(head -> EncryptionHeaders.describe(head, initiated.getExtendedMap()));
         return objects.files().change(List.of(path, objects.path(call.address())), changes -> {
             Optional<StoredObject> current = objects.find(changes, call.address());
             // This is a retry, and the original request completed the upload in the meantime.
@@ -198,12 +199,12 @@ public final class Completion {
                 attributes, parts.stream().map(part -> part.content().entry()).toList());
         checksums.ifPresent(sums -> ObjectAttributes.putChecksum(attributes, sums.result()));
         attributes.put(
-                ObjectAttributes.ETAG,
+                StoredObject.ETAG,
                 ObjectAttributes.bytes(HexFormat.of().formatHex(digests.digest()) + "-" + parts.size()));
         attributes.put(UPLOAD_ID, ObjectAttributes.bytes(call.parameter("uploadId")));
         attributes.put(PART_COUNT, ObjectAttributes.bytes(Integer.toString(parts.size())));
         attributes.put(PART_BOUNDARIES, ObjectAttributes.bytes(JsonText.array(boundaries)));
-        return object.setAttributes(ObjectWriter.times(clock.instant())
+        return object.setAttributes(StoredObject.times(clock.instant())
                         .setMime(upload.getAttributes().getMime())
                         .setFileSize(offset))
                 .putAllExtended(attributes)

@@ -1,10 +1,10 @@
 package dev.kelpfs.s3.multipart;
 
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.body.ChecksumAlgorithm;
 import dev.kelpfs.s3.body.ObjectChecksum;
 import dev.kelpfs.s3.body.PartChecksums;
 import dev.kelpfs.s3.object.ObjectAttributes;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.Numbers;
 import dev.kelpfs.s3.protocol.S3Error;

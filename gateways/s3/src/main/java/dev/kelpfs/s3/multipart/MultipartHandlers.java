@@ -3,14 +3,13 @@ package dev.kelpfs.s3.multipart;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.body.UploadBody;
 import dev.kelpfs.s3.encryption.Encryption;
-import dev.kelpfs.s3.encryption.EncryptionAttributes;
+import dev.kelpfs.s3.encryption.EncryptionHeaders;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.ObjectWriter;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.object.UploadAttributes;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.XmlResponses;
@@ -65,7 +64,7 @@ public final class MultipartHandlers {
         String type = call.header("content-type");
         Entry upload = Entry.newBuilder()
                 .setIsDirectory(true)
-                .setAttributes(ObjectWriter.times(clock.instant())
+                .setAttributes(StoredObject.times(clock.instant())
                         .setFileMode(DIRECTORY_MODE)
                         .setMime(type.isEmpty() ? ObjectAttributes.DEFAULT_TYPE : type))
                 .putAllExtended(attributes)
@@ -81,7 +80,7 @@ public final class MultipartHandlers {
                 .text("Bucket", call.bucket())
                 .text("Key", call.key())
                 .text("UploadId", id));
-        EncryptionAttributes.describeNew(response, attributes);
+        EncryptionHeaders.describeNew(response, attributes);
         checksum.ifPresent(declared -> response.header(
                         "x-amz-checksum-algorithm", declared.algorithm().name())
                 .header("x-amz-checksum-type", declared.type()));
@@ -96,7 +95,7 @@ public final class MultipartHandlers {
                 call.request(), call.payload(), DeclaredChecksum.of(upload).map(DeclaredChecksum::algorithm));
         StoredObject part = parts.write(call, number, upload, body, body.expectedBytes(), body::checksum);
         Response response = Response.of(200).header("ETag", part.quotedEtag());
-        EncryptionAttributes.describe(response, part.entry().getExtendedMap());
+        EncryptionHeaders.describe(response, part.entry().getExtendedMap());
         body.checksum()
                 .ifPresent(sum -> response.header(sum.algorithm().header().toLowerCase(Locale.ROOT), sum.value()));
         return response;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.s3.object.ObjectTree;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.S3Error;
@@ -33,7 +34,7 @@ final class MultipartUploads {
     }
 
     EntryPath directory(String bucket) {
-        return objects.bucket(bucket).child(ObjectTree.UPLOADS);
+        return objects.bucket(bucket).child(KeyLocation.UPLOADS);
     }
 
     EntryPath path(S3Call call) {

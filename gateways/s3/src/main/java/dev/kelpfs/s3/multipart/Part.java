@@ -1,8 +1,8 @@
 package dev.kelpfs.s3.multipart;
 
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.body.ObjectChecksum;
 import dev.kelpfs.s3.object.ObjectAttributes;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.wire.filer.Entry;
 import java.util.Locale;
 import java.util.Optional;

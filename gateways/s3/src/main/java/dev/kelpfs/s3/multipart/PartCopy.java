@@ -1,15 +1,15 @@
 package dev.kelpfs.s3.multipart;
 
 import dev.kelpfs.filesystem.RangeSource;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.body.ChecksumAlgorithm;
 import dev.kelpfs.s3.body.ChecksumStream;
 import dev.kelpfs.s3.encryption.Encryption;
-import dev.kelpfs.s3.encryption.EncryptionAttributes;
+import dev.kelpfs.s3.encryption.EncryptionHeaders;
 import dev.kelpfs.s3.object.CopyHandler;
 import dev.kelpfs.s3.object.CopySource;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.XmlResponses;
@@ -60,13 +60,12 @@ public final class PartCopy {
         }
         Optional<ChecksumAlgorithm> algorithm = DeclaredChecksum.of(upload).map(DeclaredChecksum::algorithm);
         call.early()
-                .allow(head ->
-                        EncryptionAttributes.describe(CopySource.describe(head, source), upload.getExtendedMap()));
+                .allow(head -> EncryptionHeaders.describe(CopySource.describe(head, source), upload.getExtendedMap()));
         try (ChecksumStream content = new ChecksumStream(plain.open(from, count), algorithm)) {
             StoredObject part = parts.write(call, number, upload, content, count, content::checksum);
             Response response = XmlResponses.of(
                     CopyHandler.describe(XmlWriter.document("CopyPartResult"), part, content.checksum()));
-            EncryptionAttributes.describe(response, part.entry().getExtendedMap());
+            EncryptionHeaders.describe(response, part.entry().getExtendedMap());
             return CopySource.describe(response, source);
         }
     }

@@ -5,13 +5,12 @@ import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.encryption.ContentEncryption;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.body.ObjectChecksum;
-import dev.kelpfs.s3.encryption.ContentEncryption;
 import dev.kelpfs.s3.encryption.Encryption;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.ObjectWriter;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.Numbers;
 import dev.kelpfs.s3.protocol.S3Error;
@@ -92,11 +91,11 @@ public final class PartWriter {
         WrittenContent written = stored.written();
         Map<String, ByteString> attributes = new LinkedHashMap<>(stored.attributes());
         attributes.put(
-                ObjectAttributes.ETAG,
+                StoredObject.ETAG,
                 ObjectAttributes.bytes(HexFormat.of().formatHex(written.md5().toByteArray())));
         checksum.ifPresent(sum -> ObjectAttributes.putChecksum(attributes, sum));
         return Entry.newBuilder()
-                .setAttributes(ObjectWriter.times(clock.instant())
+                .setAttributes(StoredObject.times(clock.instant())
                         .setFileMode(PART_MODE)
                         .setFileSize(written.bytes())
                         .setMd5(written.md5()))

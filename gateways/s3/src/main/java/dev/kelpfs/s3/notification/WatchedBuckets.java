@@ -6,11 +6,11 @@ import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.event.EventRule;
 import dev.kelpfs.s3.event.EventRules;
 import dev.kelpfs.s3.event.ObjectEvent;
 import dev.kelpfs.s3.event.TargetArn;
-import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.s3.setting.BucketConfiguration;
@@ -33,7 +33,7 @@ import java.util.Set;
 final class WatchedBuckets {
     /** The bucket attributes needed to build messages. */
     private static final Set<String> RETAINED_ATTRIBUTES =
-            Set.of(EventRule.ATTRIBUTE, ObjectAttributes.OWNER, BucketConfiguration.LOCATION);
+            Set.of(EventRule.ATTRIBUTE, StoredObject.OWNER, BucketConfiguration.LOCATION);
 
     private final String directory;
     private final String target;

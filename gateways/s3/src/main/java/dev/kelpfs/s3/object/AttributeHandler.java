@@ -1,6 +1,7 @@
 package dev.kelpfs.s3.object;
 
 import dev.kelpfs.content.ContentHeaders;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.body.ObjectChecksum;
 import dev.kelpfs.s3.encryption.Encryption;
@@ -54,7 +55,7 @@ public final class AttributeHandler {
         if (!parts.isEmpty()) describe(xml, call, object, parts);
         if (requested.contains("StorageClass")) xml.text("StorageClass", object.storageClass());
         if (requested.contains("ObjectSize")) xml.text("ObjectSize", object.bytes());
-        Response response = object.describeVersion(XmlResponses.of(xml));
+        Response response = ObjectHeaders.describeVersion(object, XmlResponses.of(xml));
         ContentHeaders.lastModified(response, object.modifiedSeconds());
         return response;
     }

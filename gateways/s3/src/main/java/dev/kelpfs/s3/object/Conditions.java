@@ -2,6 +2,7 @@ package dev.kelpfs.s3.object;
 
 import dev.kelpfs.content.EntityTags;
 import dev.kelpfs.content.Preconditions;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.HttpDates;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.s3.operation.S3Call;

@@ -2,14 +2,16 @@ package dev.kelpfs.s3.object;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.filesystem.RangeSource;
+import dev.kelpfs.filesystem.encryption.ContentEncryption;
+import dev.kelpfs.filesystem.encryption.ObjectKeys;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.body.ChecksumAlgorithm;
 import dev.kelpfs.s3.body.ChecksumStream;
 import dev.kelpfs.s3.body.ObjectChecksum;
-import dev.kelpfs.s3.encryption.ContentEncryption;
 import dev.kelpfs.s3.encryption.Encryption;
-import dev.kelpfs.s3.encryption.EncryptionAttributes;
+import dev.kelpfs.s3.encryption.EncryptionHeaders;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.operation.S3Operation;
 import dev.kelpfs.s3.protocol.ObjectAddress;
@@ -72,7 +74,7 @@ public final class CopyHandler {
                 requestedChecksum(call).or(() -> sourceChecksum.map(ObjectChecksum::algorithm));
         boolean keepsContent = isSame
                 && contentEncryption == ContentEncryption.NONE
-                && Encryption.isPlain(source.entry())
+                && ObjectKeys.isPlain(source.entry())
                 && algorithm.equals(sourceChecksum.map(ObjectChecksum::algorithm));
         if (keepsContent) {
             Optional<StoredObject> changed = writer.keepContent(call.bucket(), source, mime, attributes, conditions);
@@ -80,7 +82,7 @@ public final class CopyHandler {
         }
         Conditions.requireWritableNow(call, objects);
         call.early()
-                .allow(head -> EncryptionAttributes.describeNew(
+                .allow(head -> EncryptionHeaders.describeNew(
                         CopySource.describe(head, source), contentEncryption.uploadAttributes()));
         try (ChecksumStream content = new ChecksumStream(plain.open(0, source.bytes()), algorithm)) {
             StoredObject copy = writer.write(
@@ -111,8 +113,8 @@ public final class CopyHandler {
         XmlWriter xml = describe(XmlWriter.document("CopyObjectResult"), copy, checksum);
         checksum.ifPresent(sum -> xml.text("ChecksumType", sum.type()));
         Response response = XmlResponses.of(xml);
-        EncryptionAttributes.describeNew(response, copy.entry().getExtendedMap());
-        return copy.describeNew(CopySource.describe(response, source));
+        EncryptionHeaders.describeNew(response, copy.entry().getExtendedMap());
+        return ObjectHeaders.describeNew(copy, CopySource.describe(response, source));
     }
 
     private static boolean changesEncryption(S3Call call) {
@@ -165,7 +167,7 @@ public final class CopyHandler {
             if (name.startsWith(ObjectTags.PREFIX)) attributes.put(name, value);
         });
         // The storage class and redirect location always come from the request, never from the source.
-        for (String name : List.of(ObjectAttributes.STORAGE_CLASS, ObjectAttributes.REDIRECT)) {
+        for (String name : List.of(StoredObject.STORAGE_CLASS, ObjectAttributes.REDIRECT)) {
             attributes.remove(name);
             if (sent.containsKey(name)) attributes.put(name, sent.get(name));
         }

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.object;
 
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.PercentCoding;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;

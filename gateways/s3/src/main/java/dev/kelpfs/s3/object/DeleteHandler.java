@@ -1,7 +1,9 @@
 package dev.kelpfs.s3.object;
 
+import dev.kelpfs.filesystem.object.KeyLocation;
+import dev.kelpfs.filesystem.object.ObjectLock;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.s3.lock.ObjectLock;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import java.io.IOException;
@@ -38,7 +40,7 @@ public final class DeleteHandler {
                         call.header("x-amz-if-match-last-modified-time"),
                         current));
         Response response = Response.of(204);
-        if (!result.versionId.isEmpty()) response.header(StoredObject.VERSION_HEADER, result.versionId);
+        if (!result.versionId.isEmpty()) response.header(ObjectHeaders.VERSION_HEADER, result.versionId);
         return result.isMarker ? response.header("x-amz-delete-marker", "true") : response;
     }
 
@@ -54,7 +56,7 @@ public final class DeleteHandler {
         ObjectAddress address = call.address().with(key);
         objects.requireBucket(address.bucket());
         ObjectTree.requireValidVersionId(version);
-        if (ObjectTree.isReserved(key)) return new Result(version, false);
+        if (KeyLocation.isReserved(key)) return new Result(version, false);
         boolean mayBypass = !version.isEmpty() && call.bypassesRetention(key);
         boolean[] isRemoved = new boolean[1];
         Result result = objects.files().change(List.of(objects.path(address)), changes -> {

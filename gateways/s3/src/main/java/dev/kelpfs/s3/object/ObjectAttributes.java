@@ -2,6 +2,7 @@ package dev.kelpfs.s3.object;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.content.upload.UserMetadata;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.acl.AccessControlList;
 import dev.kelpfs.s3.acl.AclRules;
 import dev.kelpfs.s3.body.ChecksumAlgorithm;
@@ -25,9 +26,6 @@ import java.util.stream.Collectors;
  * <p>Source: docs/protocol/s3.md, Object attributes.
  */
 public final class ObjectAttributes {
-    public static final String ETAG = "Seaweed-X-Amz-ETag";
-    public static final String OWNER = "Seaweed-X-Amz-Owner";
-    public static final String STORAGE_CLASS = "X-Amz-Storage-Class";
     public static final String DEFAULT_TYPE = "binary/octet-stream";
 
     static final String REDIRECT = "x-amz-website-redirect-location";
@@ -39,7 +37,8 @@ public final class ObjectAttributes {
     private static final String CHECKSUM_HEADER = "x-seaweedfs-checksum-algorithm";
     private static final String CHECKSUM_VALUE = "x-seaweedfs-checksum-value";
     private static final String CHECKSUM_TYPE = "x-seaweedfs-checksum-type";
-    private static final Set<String> CONTENT_ATTRIBUTES = Set.of(ETAG, CHECKSUM_HEADER, CHECKSUM_VALUE, CHECKSUM_TYPE);
+    private static final Set<String> CONTENT_ATTRIBUTES =
+            Set.of(StoredObject.ETAG, CHECKSUM_HEADER, CHECKSUM_VALUE, CHECKSUM_TYPE);
     private static final int MAX_METADATA_BYTES = 2048;
     private static final Set<String> STORAGE_CLASSES = Set.of(
             "STANDARD",
@@ -85,12 +84,12 @@ public final class ObjectAttributes {
                     .with("Size", metadataBytes)
                     .with("MaxSizeAllowed", MAX_METADATA_BYTES);
         }
-        String storageClass = headers.get(STORAGE_CLASS);
+        String storageClass = headers.get(StoredObject.STORAGE_CLASS);
         if (storageClass != null) {
             if (!STORAGE_CLASSES.contains(storageClass)) {
                 throw S3Error.INVALID_STORAGE_CLASS.failure().with("StorageClassRequested", storageClass);
             }
-            attributes.put(STORAGE_CLASS, bytes(storageClass));
+            attributes.put(StoredObject.STORAGE_CLASS, bytes(storageClass));
         }
         String tags = headers.get("x-amz-tagging");
         if (tags != null) attributes.putAll(ObjectTags.ofHeader(tags));
@@ -148,7 +147,7 @@ public final class ObjectAttributes {
 
     /** Returns the ID of the account that owns a bucket or object, or an empty string if unknown. */
     public static String owner(Entry entry) {
-        return entry.getExtendedOrDefault(OWNER, ByteString.EMPTY).toStringUtf8();
+        return entry.getExtendedOrDefault(StoredObject.OWNER, ByteString.EMPTY).toStringUtf8();
     }
 
     /** Returns a bucket's ACL settings. */

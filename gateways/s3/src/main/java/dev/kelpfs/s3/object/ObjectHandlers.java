@@ -8,11 +8,13 @@ import dev.kelpfs.content.RangeResponses.RangeRules;
 import dev.kelpfs.content.ResponseOptions;
 import dev.kelpfs.filesystem.RangeSource;
 import dev.kelpfs.filesystem.StoredContent;
+import dev.kelpfs.filesystem.encryption.ContentEncryption;
+import dev.kelpfs.filesystem.encryption.ObjectKeys;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.body.UploadBody;
-import dev.kelpfs.s3.encryption.ContentEncryption;
 import dev.kelpfs.s3.encryption.Encryption;
-import dev.kelpfs.s3.encryption.EncryptionAttributes;
+import dev.kelpfs.s3.encryption.EncryptionHeaders;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.S3Error;
 import java.io.IOException;
@@ -53,7 +55,7 @@ public final class ObjectHandlers {
         switch (Preconditions.check(call.request(), object.quotedEtag(), object.modifiedSeconds())) {
             case NOT_MODIFIED -> {
                 Response response = Response.of(304);
-                object.describe(response, ResponseOptions.NONE, false);
+                ObjectHeaders.describe(object, response, ResponseOptions.NONE, false);
                 return response;
             }
             case FAILED -> throw Conditions.failed(call.request(), object);
@@ -75,12 +77,12 @@ public final class ObjectHandlers {
                 ? encryption.read(call.request().headers(), local.entry())
                 : (from, count) -> InputStream.nullInputStream();
         boolean isInChunks =
-                Encryption.isPlain(local.entry()) && local.entry().getContent().isEmpty();
+                ObjectKeys.isPlain(local.entry()) && local.entry().getContent().isEmpty();
         ContentSource fullContent = isInChunks
                 ? objects.files().content(local.entry().getChunksList(), local.bytes())
                 : StoredContent.of(content, local.bytes());
-        Response response =
-                ranges.of(call.request(), fullContent, each -> object.describe(each, options, withChecksum));
+        Response response = ranges.of(
+                call.request(), fullContent, each -> ObjectHeaders.describe(object, each, options, withChecksum));
         part.filter(each -> each.count() > 0)
                 .ifPresent(each -> response.header("x-amz-mp-parts-count", Long.toString(each.count())));
         if (response.status() != NOT_SATISFIABLE) return response;
@@ -111,8 +113,8 @@ public final class ObjectHandlers {
                     return attributes;
                 },
                 current -> Conditions.requireWritable(call.request(), current));
-        Response response = stored.describeNew(Response.of(200).header("ETag", stored.quotedEtag()));
-        EncryptionAttributes.describeNew(response, stored.entry().getExtendedMap());
+        Response response = ObjectHeaders.describeNew(stored, Response.of(200).header("ETag", stored.quotedEtag()));
+        EncryptionHeaders.describeNew(response, stored.entry().getExtendedMap());
         body.checksum()
                 .ifPresent(sum -> response.header(sum.algorithm().header().toLowerCase(Locale.ROOT), sum.value())
                         .header("x-amz-checksum-type", sum.type()));

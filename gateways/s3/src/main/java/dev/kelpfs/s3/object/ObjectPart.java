@@ -1,6 +1,7 @@
 package dev.kelpfs.s3.object;
 
 import dev.kelpfs.core.json.JsonTree;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.protocol.S3Error;
 import java.util.List;
 import tools.jackson.databind.JsonNode;

@@ -1,21 +1,26 @@
 package dev.kelpfs.s3.object;
 
-import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.EntryLookup;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.object.FolderEntry;
+import dev.kelpfs.filesystem.object.KeyLocation;
+import dev.kelpfs.filesystem.object.ObjectVersions;
+import dev.kelpfs.filesystem.object.PlainObjects;
+import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.filesystem.object.VersionFolder;
+import dev.kelpfs.filesystem.object.VersionId;
+import dev.kelpfs.filesystem.object.VersionSequence;
+import dev.kelpfs.filesystem.object.VersionVisitor;
+import dev.kelpfs.filesystem.object.Versioning;
 import dev.kelpfs.fs.Changes;
 import dev.kelpfs.http.HttpDates;
-import dev.kelpfs.s3.lock.DefaultRetention;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.S3Exception;
-import dev.kelpfs.s3.version.VersionFolder;
-import dev.kelpfs.s3.version.VersionId;
-import dev.kelpfs.s3.version.Versioning;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Instant;
@@ -32,8 +37,6 @@ import java.util.random.RandomGenerator;
  * <p>Source: docs/protocol/s3.md, Objects on the filer.
  */
 public final class ObjectTree {
-    /** The per-bucket directory for incomplete multipart uploads. */
-    public static final String UPLOADS = ".uploads";
 
     private static final int MAX_BUCKET_NAME = 63;
 
@@ -86,30 +89,15 @@ public final class ObjectTree {
         return new KeyLocation(bucket(address.bucket()), address.key());
     }
 
-    /** Returns whether a key is reserved for the server. */
-    public static boolean isReserved(String key) {
-        if (key.equals(UPLOADS) || key.startsWith(UPLOADS + "/")) return true;
-        return key.endsWith(VersionFolder.SUFFIX) || key.contains(VersionFolder.SUFFIX + "/");
-    }
-
     /**
      * Checks that objects may be written under a key.
      *
      * @throws S3Exception if the key is reserved
      */
     public static void requireWritable(String key) {
-        if (!isReserved(key)) return;
+        if (!KeyLocation.isReserved(key)) return;
         throw S3Error.INVALID_REQUEST.failure(
                 "keys under .uploads/ and names ending in .versions are reserved; use a different key");
-    }
-
-    /**
-     * Returns the object stored in a regular (non-version) entry.
-     *
-     * @param marker whether to look up the directory marker, whose key ends in a slash
-     */
-    public static Optional<Entry> at(Entry entry, boolean marker) {
-        return PlainObjects.at(entry, marker);
     }
 
     /** Returns the latest version of an object, or empty if the object has been deleted. */
@@ -146,17 +134,11 @@ public final class ObjectTree {
         // Read the bucket outside the transaction to avoid locking the whole bucket. This is safe because the lock on
         // an object also prevents changes to its ancestors.
         boolean isValid = !address.bucket().startsWith(".")
-                && !isReserved(address.key())
+                && !KeyLocation.isReserved(address.key())
                 && (version.isEmpty() || VersionId.isValid(version));
         Optional<Entry> settings = isValid ? files.find(bucket(address.bucket())) : Optional.empty();
         if (settings.isEmpty()) return Optional.empty();
-        KeyLocation location = location(address);
-        if (Versioning.of(settings.get()) == Versioning.OFF || !location.canHaveVersions()) {
-            return version.isEmpty() || version.equals(VersionId.NULL)
-                    ? PlainObjects.find(entries, location)
-                    : Optional.empty();
-        }
-        return version.isEmpty() ? versions.latest(entries, location) : versions.find(entries, location, version);
+        return versions.find(entries, settings.get(), location(address), version);
     }
 
     /**
@@ -237,7 +219,7 @@ public final class ObjectTree {
                         .withHeader("Allow", "DELETE")
                         .withHeader("Last-Modified", HttpDates.format(object.modified()));
         throw deleted.withHeader("x-amz-delete-marker", "true")
-                .withHeader(StoredObject.VERSION_HEADER, object.versionId());
+                .withHeader(ObjectHeaders.VERSION_HEADER, object.versionId());
     }
 
     /**
@@ -265,24 +247,10 @@ public final class ObjectTree {
      * @return the object as stored
      */
     public StoredObject put(Changes changes, ObjectAddress address, Entry object) throws IOException {
-        KeyLocation location = location(address);
-        Entry settings = requireBucket(address.bucket());
         Instant created = Instant.ofEpochSecond(
                 object.getAttributes().getMtime(), object.getAttributes().getMtimeNs());
-        return switch (Versioning.of(settings)) {
-            case OFF -> {
-                PlainObjects.put(changes, location, object);
-                yield new StoredObject(address.key(), object);
-            }
-            case ENABLED ->
-                versions.add(
-                        changes,
-                        location,
-                        DefaultRetention.of(settings)
-                                .map(retention -> retention.protect(object, created))
-                                .orElse(object));
-            case SUSPENDED -> versions.putNull(changes, location, object);
-        };
+        return versions.put(
+                changes, requireBucket(address.bucket()), location(address), PlainObjects.asFile(object), created);
     }
 
     /**
@@ -308,28 +276,14 @@ public final class ObjectTree {
      * @return the marker, or empty if the bucket is unversioned
      */
     public Optional<StoredObject> delete(Changes changes, ObjectAddress address, String owner) throws IOException {
-        KeyLocation location = location(address);
-        Versioning versioning = Versioning.of(requireBucket(address.bucket()));
-        if (versioning == Versioning.OFF) {
-            PlainObjects.delete(changes, location);
-            return Optional.empty();
-        }
-        Entry marker = Entry.newBuilder()
-                .setAttributes(ObjectWriter.times(clock.instant()))
-                .putExtended(VersionFolder.DELETE_MARKER, ByteString.copyFromUtf8("true"))
-                .putExtended(ObjectAttributes.OWNER, ByteString.copyFromUtf8(owner))
-                .build();
-        return Optional.of(
-                versioning == Versioning.ENABLED
-                        ? versions.add(changes, location, marker)
-                        : versions.putNullMarker(changes, location, marker));
+        return versions.delete(changes, requireBucket(address.bucket()), location(address), owner, clock.instant());
     }
 
     /** Changes a version's storage class without moving its data. */
     public void putStorageClass(Changes changes, String bucket, StoredObject version, String storageClass)
             throws IOException {
         Entry changed = version.entry().toBuilder()
-                .putExtended(ObjectAttributes.STORAGE_CLASS, ObjectAttributes.bytes(storageClass))
+                .putExtended(StoredObject.STORAGE_CLASS, ObjectAttributes.bytes(storageClass))
                 .build();
         KeyLocation location = location(new ObjectAddress(bucket, version.key()));
         if (location.canHaveVersions()) versions.updateSummary(changes, location, version, changed);
@@ -375,16 +329,5 @@ public final class ObjectTree {
             return false;
         });
         return first.isEmpty();
-    }
-
-    /** Callback for object versions, which are passed newest first. Returning false stops the iteration. */
-    @FunctionalInterface
-    public interface VersionVisitor {
-        /**
-         * Visits one version.
-         *
-         * @param version the version, which may be a delete marker
-         */
-        boolean visit(StoredObject version, boolean isLatest);
     }
 }

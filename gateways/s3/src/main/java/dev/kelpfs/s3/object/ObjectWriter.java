@@ -4,16 +4,16 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.Md5;
-import dev.kelpfs.s3.encryption.ContentEncryption;
+import dev.kelpfs.filesystem.encryption.ContentEncryption;
+import dev.kelpfs.filesystem.object.FolderEntry;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.s3.protocol.ObjectAddress;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HexFormat;
 import java.util.List;
@@ -91,7 +91,7 @@ public final class ObjectWriter {
 
     private Entry entry(WrittenContent written, String mime, Map<String, ByteString> attributes) {
         return Entry.newBuilder()
-                .setAttributes(times(clock.instant())
+                .setAttributes(StoredObject.times(clock.instant())
                         .setMime(mime)
                         .setFileSize(written.bytes())
                         .setMd5(written.md5()))
@@ -99,20 +99,10 @@ public final class ObjectWriter {
                 .setContent(written.inline())
                 .putAllExtended(attributes)
                 .putExtended(
-                        ObjectAttributes.ETAG,
+                        StoredObject.ETAG,
                         ObjectAttributes.bytes(
                                 HexFormat.of().formatHex(written.md5().toByteArray())))
                 .build();
-    }
-
-    /** Returns file attributes with the given creation and modification time. */
-    public static FuseAttributes.Builder times(Instant now) {
-        return FuseAttributes.newBuilder()
-                .setMtime(now.getEpochSecond())
-                .setMtimeNs(now.getNano())
-                .setCrtime(now.getEpochSecond())
-                .setCtime(now.getEpochSecond())
-                .setCtimeNs(now.getNano());
     }
 
     /**
@@ -142,7 +132,7 @@ public final class ObjectWriter {
             if (!isSame) return Optional.empty();
             check.check(current);
             Entry changed = old.toBuilder()
-                    .setAttributes(times(clock.instant())
+                    .setAttributes(StoredObject.times(clock.instant())
                             .setMime(mime)
                             .setFileSize(old.getAttributes().getFileSize())
                             .setMd5(old.getAttributes().getMd5()))

@@ -1,6 +1,7 @@
 package dev.kelpfs.s3.object;
 
 import dev.kelpfs.content.ResponseOptions;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.Numbers;
@@ -43,7 +44,7 @@ record PartSelection(long count, long start, long end) {
     /** Returns the HeadObject response for this part. */
     Response describe(StoredObject object, ResponseOptions options, boolean withChecksum) {
         Response response = Response.of(end > start ? 206 : 200).headLength(end - start);
-        object.describe(response, options, withChecksum);
+        ObjectHeaders.describe(object, response, options, withChecksum);
         if (end > start) response.header("Content-Range", "bytes " + start + "-" + (end - 1) + "/" + object.bytes());
         if (count > 0) response.header("x-amz-mp-parts-count", Long.toString(count));
         return response;

@@ -2,6 +2,7 @@ package dev.kelpfs.s3.object;
 
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.operation.S3Operation;

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.object;
 
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.Numbers;
@@ -39,6 +40,6 @@ public final class RestoreHandler {
         if (!isArchived(object)) {
             throw S3Error.INVALID_OBJECT_STATE.failure("Restore is not allowed for the object's current storage class");
         }
-        return object.describeVersion(Response.of(200));
+        return ObjectHeaders.describeVersion(object, Response.of(200));
     }
 }

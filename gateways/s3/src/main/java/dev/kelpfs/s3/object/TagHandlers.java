@@ -1,6 +1,7 @@
 package dev.kelpfs.s3.object;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.XmlResponses;
@@ -18,16 +19,18 @@ public final class TagHandlers {
 
     public Response get(S3Call call) throws IOException {
         StoredObject object = objects.require(call.address(), call.version());
-        return object.describeVersion(
-                XmlResponses.of(ObjectTags.document(object.entry().getExtendedMap())));
+        return ObjectHeaders.describeVersion(
+                object, XmlResponses.of(ObjectTags.document(object.entry().getExtendedMap())));
     }
 
     public Response put(S3Call call) throws IOException {
-        return replace(call, ObjectTags.ofDocument(call.document())).describeVersion(Response.of(200));
+        StoredObject changed = replace(call, ObjectTags.ofDocument(call.document()));
+        return ObjectHeaders.describeVersion(changed, Response.of(200));
     }
 
     public Response delete(S3Call call) throws IOException {
-        return replace(call, Map.of()).describeVersion(Response.of(204));
+        StoredObject changed = replace(call, Map.of());
+        return ObjectHeaders.describeVersion(changed, Response.of(204));
     }
 
     private StoredObject replace(S3Call call, Map<String, ByteString> tags) throws IOException {

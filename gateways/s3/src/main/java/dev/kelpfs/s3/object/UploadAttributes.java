@@ -1,6 +1,7 @@
 package dev.kelpfs.s3.object;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.s3.acl.AccessControlList;
 import dev.kelpfs.s3.acl.AclRequests;
@@ -42,7 +43,7 @@ public final class UploadAttributes {
         Entry settings = objects.requireBucket(bucket);
         AclRules rules = ObjectAttributes.rules(settings);
         String owner = rules.ownerOf(caller.account().id(), headers.get("x-amz-acl", ""));
-        attributes.put(ObjectAttributes.OWNER, ByteString.copyFromUtf8(owner));
+        attributes.put(StoredObject.OWNER, ByteString.copyFromUtf8(owner));
         attributes.putAll(LockHeaders.parse(headers, settings, clock.instant()).attributes());
         Optional<AccessControlList> list =
                 acls.ofHeaders(headers, owner, rules.bucketOwner()).map(rules::require);

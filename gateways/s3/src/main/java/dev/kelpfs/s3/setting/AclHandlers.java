@@ -1,13 +1,14 @@
 package dev.kelpfs.s3.setting;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.acl.AccessControlList;
 import dev.kelpfs.s3.acl.AclRequests;
 import dev.kelpfs.s3.acl.AclRules;
 import dev.kelpfs.s3.object.ObjectAttributes;
+import dev.kelpfs.s3.object.ObjectHeaders;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.XmlResponses;
@@ -33,7 +34,8 @@ public final class AclHandlers {
 
     public Response getObjectAcl(S3Call call) throws IOException {
         StoredObject object = objects.require(call.address(), call.version());
-        return object.describeVersion(XmlResponses.of(acls.document(shown(call.bucket(), object.entry()))));
+        return ObjectHeaders.describeVersion(
+                object, XmlResponses.of(acls.document(shown(call.bucket(), object.entry()))));
     }
 
     private AccessControlList shown(String bucket, Entry entry) throws IOException {
@@ -52,13 +54,13 @@ public final class AclHandlers {
         Entry object = objects.require(call.address(), call.version()).entry();
         ByteString requested =
                 requested(call, ObjectAttributes.owner(object), rules).toAttribute();
-        return objects.edit(
-                        call.address(),
-                        call.version(),
-                        current -> current.toBuilder()
-                                .putExtended(AccessControlList.ATTRIBUTE, requested)
-                                .build())
-                .describeVersion(Response.of(200));
+        StoredObject changed = objects.edit(
+                call.address(),
+                call.version(),
+                current -> current.toBuilder()
+                        .putExtended(AccessControlList.ATTRIBUTE, requested)
+                        .build());
+        return ObjectHeaders.describeVersion(changed, Response.of(200));
     }
 
     private AccessControlList requested(S3Call call, String owner, AclRules rules) throws IOException {

@@ -4,6 +4,10 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filesystem.object.KeyLocation;
+import dev.kelpfs.filesystem.object.PlainObjects;
+import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.filesystem.object.Versioning;
 import dev.kelpfs.fs.Changes;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.ActionKind;
@@ -15,9 +19,9 @@ import dev.kelpfs.s3.acl.AccessControlList;
 import dev.kelpfs.s3.acl.AclRequests;
 import dev.kelpfs.s3.acl.AclRules;
 import dev.kelpfs.s3.acl.ObjectOwnership;
+import dev.kelpfs.s3.lock.LockHeaders;
 import dev.kelpfs.s3.object.ObjectAttributes;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.ObjectWriter;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.operation.S3Operation;
 import dev.kelpfs.s3.protocol.ContinuationToken;
@@ -26,7 +30,6 @@ import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.s3.protocol.XmlWriter;
-import dev.kelpfs.s3.version.Versioning;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.Instant;
@@ -75,7 +78,7 @@ public final class BucketHandlers {
         String owner = call.caller().account().id();
         Optional<AccessControlList> list = acls.ofHeaders(call.request().headers(), owner, owner);
         Entry.Builder created = entry(call.caller());
-        Versioning.atCreation(call.header("x-amz-bucket-object-lock-enabled")).forEach(created::putExtended);
+        LockHeaders.atCreation(call.header("x-amz-bucket-object-lock-enabled")).forEach(created::putExtended);
         BucketConfiguration.apply(settings, created);
         list.ifPresent(acl -> created.putExtended(AccessControlList.ATTRIBUTE, acl.toAttribute()));
         String ownership = call.header("x-amz-object-ownership");
@@ -109,10 +112,10 @@ public final class BucketHandlers {
     private Entry.Builder entry(Identity owner) {
         return Entry.newBuilder()
                 .setIsDirectory(true)
-                .setAttributes(ObjectWriter.times(clock.instant()).setFileMode(BUCKET_MODE))
+                .setAttributes(StoredObject.times(clock.instant()).setFileMode(BUCKET_MODE))
                 .putExtended(CREATOR, ByteString.copyFromUtf8(owner.name()))
                 .putExtended(
-                        ObjectAttributes.OWNER,
+                        StoredObject.OWNER,
                         ByteString.copyFromUtf8(owner.account().id()));
     }
 
@@ -174,10 +177,10 @@ public final class BucketHandlers {
         boolean[] found = {false};
         // The whole bucket is locked, so this needs no further locks.
         objects.files().list(directory, NameRange.ALL, entry -> {
-            boolean isUploads = entry.getName().equals(ObjectTree.UPLOADS)
+            boolean isUploads = entry.getName().equals(KeyLocation.UPLOADS)
                     && directory.parent().equals(objects.files().buckets());
-            found[0] = ObjectTree.at(entry, false).isPresent()
-                    || ObjectTree.at(entry, true).isPresent();
+            found[0] = PlainObjects.at(entry, false).isPresent()
+                    || PlainObjects.at(entry, true).isPresent();
             if (!isUploads && !found[0]) folders.add(entry);
             return isUploads || !found[0];
         });

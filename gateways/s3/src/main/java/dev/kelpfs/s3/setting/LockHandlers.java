@@ -1,19 +1,21 @@
 package dev.kelpfs.s3.setting;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.filesystem.object.DefaultRetention;
+import dev.kelpfs.filesystem.object.ObjectLock;
+import dev.kelpfs.filesystem.object.Retention;
+import dev.kelpfs.filesystem.object.StoredObject;
+import dev.kelpfs.filesystem.object.Versioning;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.s3.lock.DefaultRetention;
+import dev.kelpfs.s3.lock.LockDocuments;
 import dev.kelpfs.s3.lock.LockHeaders;
-import dev.kelpfs.s3.lock.ObjectLock;
-import dev.kelpfs.s3.lock.Retention;
+import dev.kelpfs.s3.object.ObjectHeaders;
 import dev.kelpfs.s3.object.ObjectTree;
-import dev.kelpfs.s3.object.StoredObject;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.XmlElement;
 import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.s3.protocol.XmlWriter;
-import dev.kelpfs.s3.version.Versioning;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -35,13 +37,13 @@ public final class LockHandlers {
     public Response getConfiguration(S3Call call) throws IOException {
         Entry bucket = settings.bucket(call.bucket());
         if (!bucket.containsExtended(Versioning.LOCK_ATTRIBUTE)) throw S3Error.NO_OBJECT_LOCK_CONFIGURATION.failure();
-        return XmlResponses.of(DefaultRetention.document(DefaultRetention.of(bucket)));
+        return XmlResponses.of(LockDocuments.document(DefaultRetention.of(bucket)));
     }
 
     /** Handles PutObjectLockConfiguration. Object Lock cannot be disabled once enabled. */
     public Response putConfiguration(S3Call call) throws IOException {
         settings.bucket(call.bucket());
-        Optional<DefaultRetention> requested = DefaultRetention.parse(call.document());
+        Optional<DefaultRetention> requested = LockDocuments.parseDefault(call.document());
         settings.change(call.bucket(), entry -> {
             if (Versioning.of(entry.build()) != Versioning.ENABLED) {
                 throw S3Error.INVALID_BUCKET_STATE.failure(
@@ -56,31 +58,31 @@ public final class LockHandlers {
     /** Handles GetObjectRetention. */
     public Response retention(S3Call call) throws IOException {
         StoredObject version = version(call);
-        return version.describeVersion(XmlResponses.of(ObjectLock.of(version.entry())
-                .retention()
-                .orElseThrow(S3Error.NO_SUCH_OBJECT_LOCK::failure)
-                .document()));
+        return ObjectHeaders.describeVersion(
+                version,
+                XmlResponses.of(LockDocuments.document(
+                        ObjectLock.of(version.entry()).retention().orElseThrow(S3Error.NO_SUCH_OBJECT_LOCK::failure))));
     }
 
     /** Handles PutObjectRetention. */
     public Response putRetention(S3Call call) throws IOException {
         LockHeaders.requireLock(settings.bucket(call.bucket()));
-        Optional<Retention> requested = Retention.parse(call.document(), clock.instant());
+        Optional<Retention> requested = LockDocuments.parseRetention(call.document(), clock.instant());
         boolean mayBypass = call.bypassesRetention(call.key());
-        return objects.edit(call.address(), call.version(), entry -> {
-                    ObjectLock current = ObjectLock.of(entry);
-                    current.retention().ifPresent(each -> each.requireChange(requested, clock.instant(), mayBypass));
-                    return new ObjectLock(requested, current.hold()).putInto(entry);
-                })
-                .describeVersion(Response.of(200));
+        StoredObject changed = objects.edit(call.address(), call.version(), entry -> {
+            ObjectLock current = ObjectLock.of(entry);
+            current.retention().ifPresent(each -> each.requireChange(requested, clock.instant(), mayBypass));
+            return new ObjectLock(requested, current.hold()).putInto(entry);
+        });
+        return ObjectHeaders.describeVersion(changed, Response.of(200));
     }
 
     /** Handles GetObjectLegalHold. */
     public Response hold(S3Call call) throws IOException {
         StoredObject version = version(call);
         boolean isOn = ObjectLock.of(version.entry()).hold().orElseThrow(S3Error.NO_SUCH_OBJECT_LOCK::failure);
-        return version.describeVersion(
-                XmlResponses.of(XmlWriter.document("LegalHold").text("Status", isOn ? "ON" : "OFF")));
+        return ObjectHeaders.describeVersion(
+                version, XmlResponses.of(XmlWriter.document("LegalHold").text("Status", isOn ? "ON" : "OFF")));
     }
 
     /** Handles PutObjectLegalHold. */
@@ -89,12 +91,12 @@ public final class LockHandlers {
         String status = XmlElement.parse(call.document(), "LegalHold").text("Status");
         if (!status.equals("ON") && !status.equals("OFF"))
             throw S3Error.MALFORMED_XML.failure("Status must be ON or OFF");
-        return objects.edit(
-                        call.address(),
-                        call.version(),
-                        entry -> new ObjectLock(ObjectLock.of(entry).retention(), Optional.of(status.equals("ON")))
-                                .putInto(entry))
-                .describeVersion(Response.of(200));
+        StoredObject changed = objects.edit(
+                call.address(),
+                call.version(),
+                entry -> new ObjectLock(ObjectLock.of(entry).retention(), Optional.of(status.equals("ON")))
+                        .putInto(entry));
+        return ObjectHeaders.describeVersion(changed, Response.of(200));
     }
 
     private StoredObject version(S3Call call) throws IOException {

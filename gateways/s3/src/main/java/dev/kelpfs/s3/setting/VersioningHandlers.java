@@ -1,13 +1,13 @@
 package dev.kelpfs.s3.setting;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.filesystem.object.Versioning;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Call;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.XmlElement;
 import dev.kelpfs.s3.protocol.XmlResponses;
 import dev.kelpfs.s3.protocol.XmlWriter;
-import dev.kelpfs.s3.version.Versioning;
 import java.io.IOException;
 
 /** Handlers for a bucket's versioning state. Thread-safe. */

@@ -13,12 +13,12 @@ import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.RemoteFileTree;
+import dev.kelpfs.filesystem.encryption.RewrapJob;
+import dev.kelpfs.filesystem.kms.KeyManagement;
+import dev.kelpfs.filesystem.kms.KmsSettings;
+import dev.kelpfs.filesystem.object.ObjectException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.s3.S3FileTree;
-import dev.kelpfs.s3.encryption.RewrapJob;
-import dev.kelpfs.s3.kms.KeyManagement;
-import dev.kelpfs.s3.kms.KmsSettings;
-import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.shell.progress.Progress;
 import java.io.IOException;
 import java.util.List;
@@ -82,7 +82,7 @@ public final class S3RewrapCommand {
                             + " used an old key version"
                             + (run.failed() > 0 ? ", " + run.failed() + " failed to rewrap" : ""));
             return run.failed() == 0;
-        } catch (S3Exception failure) {
+        } catch (ObjectException failure) {
             throw new IOException(failure.reason() + " Completed work is kept; run the command again", failure);
         }
     }
