@@ -33,6 +33,10 @@ public enum ErrorCode {
     WRITE_ONCE,
     /** A rename or hard link would cross the boundary of a bucket. */
     CROSS_BUCKET,
+    /** A rule of the bucket forbids the operation. */
+    NOT_PERMITTED,
+    /** The bucket's quota has no room for the data. */
+    QUOTA_EXCEEDED,
     /** The path is locked by a concurrent operation; the request can be retried. */
     BUSY,
     /** The requested events are older than the change log retention. */

@@ -34,6 +34,10 @@ public final class FilerException extends IOException implements Rejection {
         WRITE_ONCE,
         /** A rename or hard link would cross the boundary of a bucket; the file must be copied instead. */
         CROSS_BUCKET,
+        /** A rule of the bucket forbids it, such as a name that is reserved for versions or a key that is unavailable. */
+        NOT_PERMITTED,
+        /** The bucket's quota has no room for the data. */
+        QUOTA_EXCEEDED,
         /** A concurrent change is taking too long; try again. */
         BUSY,
         /** The cluster has no space for the data; the message describes what is lacking. */
@@ -121,6 +125,8 @@ public final class FilerException extends IOException implements Rejection {
             case ENTRY_READ_ONLY -> Reason.READ_ONLY;
             case ENTRY_WRITE_ONCE -> Reason.WRITE_ONCE;
             case ENTRY_BUSY -> Reason.BUSY;
+            case ENTRY_NOT_PERMITTED -> Reason.NOT_PERMITTED;
+            case ENTRY_QUOTA_EXCEEDED -> Reason.QUOTA_EXCEEDED;
             case ENTRY_CROSS_BUCKET -> Reason.CROSS_BUCKET;
             default -> Reason.REJECTED;
         };
@@ -220,6 +226,8 @@ public final class FilerException extends IOException implements Rejection {
             case READ_ONLY -> Reason.READ_ONLY;
             case WRITE_ONCE -> Reason.WRITE_ONCE;
             case BUSY -> Reason.BUSY;
+            case NOT_PERMITTED -> Reason.NOT_PERMITTED;
+            case QUOTA_EXCEEDED -> Reason.QUOTA_EXCEEDED;
             case CROSS_BUCKET -> Reason.CROSS_BUCKET;
             default -> Reason.REJECTED;
         };

@@ -131,6 +131,8 @@ public final class LocalFileTree implements FileTree {
             case NAME_TOO_LONG -> FilerException.Reason.NAME_TOO_LONG;
             case READ_ONLY -> FilerException.Reason.READ_ONLY;
             case WRITE_ONCE -> FilerException.Reason.WRITE_ONCE;
+            case NOT_PERMITTED -> FilerException.Reason.NOT_PERMITTED;
+            case QUOTA_EXCEEDED -> FilerException.Reason.QUOTA_EXCEEDED;
             case CROSS_BUCKET -> FilerException.Reason.CROSS_BUCKET;
             case BUSY -> FilerException.Reason.BUSY;
             case INVALID -> FilerException.Reason.REJECTED;

@@ -28,6 +28,9 @@ public final class NamespaceException extends Exception implements Rejection {
         WRITE_ONCE("operation not permitted"),
         /** A rename or hard link would cross the boundary of a bucket; the file must be copied instead. */
         CROSS_BUCKET("cannot cross a bucket boundary"),
+        /** A rule of the bucket forbids it, such as a name that is reserved for versions or a key that is unavailable. */
+        NOT_PERMITTED("access denied"),
+        QUOTA_EXCEEDED("no space left"),
         /** The request is invalid or would lose data, regardless of the state of the entries. */
         INVALID("not possible"),
         /** The path is locked by another change; retry later. */

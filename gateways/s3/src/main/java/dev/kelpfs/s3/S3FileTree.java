@@ -102,7 +102,7 @@ public final class S3FileTree extends ForwardingFileTree {
         return switch (failed.reason()) {
             case NOT_FOUND -> S3Error.NO_SUCH_KEY.failure();
             case BUSY -> S3Error.SLOW_DOWN.failure(reason);
-            case READ_ONLY, WRITE_ONCE -> S3Error.ACCESS_DENIED.failure(reason);
+            case READ_ONLY, WRITE_ONCE, NOT_PERMITTED, QUOTA_EXCEEDED -> S3Error.ACCESS_DENIED.failure(reason);
             case NAME_TOO_LONG -> S3Error.KEY_TOO_LONG.failure(reason);
             case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY, PRECONDITION_FAILED, CROSS_BUCKET, REJECTED ->
                 S3Error.INVALID_REQUEST.failure(reason);

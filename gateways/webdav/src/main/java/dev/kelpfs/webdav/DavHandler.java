@@ -147,12 +147,12 @@ final class DavHandler implements BlockingHandler {
             case NOT_FOUND -> new HttpException(404, reason);
             case ALREADY_EXISTS, IS_DIRECTORY, IS_FILE, NOT_EMPTY -> new HttpException(409, reason);
             case PRECONDITION_FAILED -> new HttpException(412, reason);
-            case READ_ONLY, WRITE_ONCE, REJECTED -> new HttpException(403, reason);
+            case READ_ONLY, WRITE_ONCE, NOT_PERMITTED, REJECTED -> new HttpException(403, reason);
             // RFC 4918, 9.9.4: the destination is in another part of the namespace.
             case CROSS_BUCKET -> new HttpException(502, reason);
             case NAME_TOO_LONG -> new HttpException(414, reason);
             case BUSY, UNREACHABLE -> new HttpException(503, reason);
-            case NO_SPACE -> new HttpException(507, reason);
+            case NO_SPACE, QUOTA_EXCEEDED -> new HttpException(507, reason);
             case OUTCOME_UNKNOWN -> throw failed;
         };
     }

@@ -33,6 +33,12 @@ public final class FileSystemErrors {
                         path, null, "write-once: the file cannot be changed until its retention period ends");
             case IS_DIRECTORY -> new FileSystemException(path, null, "is a directory");
             case IS_FILE -> new NotDirectoryException(path);
+            case NOT_PERMITTED ->
+                new AccessDeniedException(
+                        path,
+                        null,
+                        "not permitted by the bucket: a reserved name, a hard link among versions, or a missing key");
+            case QUOTA_EXCEEDED -> new FileSystemException(path, null, "bucket quota exceeded");
             case CROSS_BUCKET ->
                 new AtomicMoveNotSupportedException(
                         path, null, "cannot rename or link across a bucket boundary; copy the file instead");

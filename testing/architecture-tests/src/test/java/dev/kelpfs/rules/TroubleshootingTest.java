@@ -32,7 +32,7 @@ class TroubleshootingTest {
     /** Matches rejections of an invalid request or flag, whose message goes to the caller, who has the context. */
     private static final Pattern CALLER_ERRORS =
             Pattern.compile("HttpException\\(4(?!09)|IllegalArgumentException|NamespaceException"
-                    + "|S3Error\\.|IamError\\.|StepFailedException|InvalidArgumentsException|Flag\\.");
+                    + "|S3Error\\.|ObjectError\\.|IamError\\.|StepFailedException|InvalidArgumentsException|Flag\\.");
 
     private static final Pattern TOKEN = Pattern.compile(
             "/\\*.*?\\*/|//[^\\n]*|\"\"\".*?\"\"\"|\"([^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+)\""

@@ -22,7 +22,8 @@ final class FilerErrors {
             case NAME_TOO_LONG -> 414;
             case PRECONDITION_FAILED -> 412;
             case WRITE_ONCE -> rejected.isObjectLock() ? 409 : 403;
-            case READ_ONLY -> 507;
+            case NOT_PERMITTED -> 403;
+            case READ_ONLY, QUOTA_EXCEEDED -> 507;
             case BUSY -> 503;
             case INVALID, CROSS_BUCKET -> 400;
             case NOT_EMPTY -> 500;
@@ -74,7 +75,14 @@ final class FilerErrors {
         return switch (rejected.reason()) {
             case NOT_FOUND, IS_DIRECTORY, IS_FILE, NOT_EMPTY, INVALID, CROSS_BUCKET ->
                 new HttpException(400, String.valueOf(rejected.getMessage()));
-            case ALREADY_EXISTS, NAME_TOO_LONG, PRECONDITION_FAILED, WRITE_ONCE, READ_ONLY, BUSY -> of(rejected);
+            case ALREADY_EXISTS,
+                    NAME_TOO_LONG,
+                    PRECONDITION_FAILED,
+                    WRITE_ONCE,
+                    READ_ONLY,
+                    NOT_PERMITTED,
+                    QUOTA_EXCEEDED,
+                    BUSY -> of(rejected);
         };
     }
 }

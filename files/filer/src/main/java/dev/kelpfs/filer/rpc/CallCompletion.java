@@ -71,6 +71,8 @@ final class CallCompletion {
                     case READ_ONLY -> ErrorCode.READ_ONLY;
                     case WRITE_ONCE -> ErrorCode.WRITE_ONCE;
                     case BUSY -> ErrorCode.BUSY;
+                    case NOT_PERMITTED -> ErrorCode.NOT_PERMITTED;
+                    case QUOTA_EXCEEDED -> ErrorCode.QUOTA_EXCEEDED;
                     case CROSS_BUCKET -> ErrorCode.CROSS_BUCKET;
                     case INVALID -> ErrorCode.OTHER;
                 };

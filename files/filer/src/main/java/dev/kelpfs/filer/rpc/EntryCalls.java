@@ -116,7 +116,7 @@ final class EntryCalls {
             case PRECONDITION_FAILED -> FilerError.PRECONDITION_FAILED;
             case NAME_TOO_LONG -> FilerError.ENTRY_NAME_TOO_LONG;
             case INVALID, CROSS_BUCKET -> FilerError.OK;
-            case NOT_FOUND, NOT_EMPTY, READ_ONLY, WRITE_ONCE, BUSY -> throw rejected;
+            case NOT_FOUND, NOT_EMPTY, READ_ONLY, WRITE_ONCE, NOT_PERMITTED, QUOTA_EXCEEDED, BUSY -> throw rejected;
         };
         return response.setError(CallCompletion.inBand(rejected))
                 .setErrorCode(code)

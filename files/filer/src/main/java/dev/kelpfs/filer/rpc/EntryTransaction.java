@@ -172,6 +172,8 @@ final class EntryTransaction {
             case NAME_TOO_LONG -> EntryRefusal.ENTRY_NAME_TOO_LONG;
             case READ_ONLY -> EntryRefusal.ENTRY_READ_ONLY;
             case WRITE_ONCE -> EntryRefusal.ENTRY_WRITE_ONCE;
+            case NOT_PERMITTED -> EntryRefusal.ENTRY_NOT_PERMITTED;
+            case QUOTA_EXCEEDED -> EntryRefusal.ENTRY_QUOTA_EXCEEDED;
             case CROSS_BUCKET -> EntryRefusal.ENTRY_CROSS_BUCKET;
             case BUSY -> EntryRefusal.ENTRY_BUSY;
             case PRECONDITION_FAILED, INVALID -> EntryRefusal.ENTRY_REFUSED;

@@ -136,7 +136,7 @@ final class MutationStream {
             case INVALID -> EINVAL;
             case CROSS_BUCKET -> EXDEV;
             case NAME_TOO_LONG -> ENAMETOOLONG;
-            case WRITE_ONCE -> EPERM;
+            case WRITE_ONCE, NOT_PERMITTED, QUOTA_EXCEEDED -> EPERM;
             case READ_ONLY -> EROFS;
             case ALREADY_EXISTS, PRECONDITION_FAILED, BUSY -> EIO;
         };

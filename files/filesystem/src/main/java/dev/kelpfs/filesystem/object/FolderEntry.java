@@ -47,7 +47,9 @@ public record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entr
             return new FolderEntry(ImpliedDirectory.unmark(stored), Optional.empty(), Optional.empty());
         Entry.Builder objects = stored.toBuilder().removeExtended(OWN);
         Map<String, ByteString> own = new HashMap<>();
-        for (String name : stored.getExtendedOrDefault(OWN, ByteString.EMPTY).toStringUtf8().split("\n")) {
+        for (String name : stored.getExtendedOrDefault(OWN, ByteString.EMPTY)
+                .toStringUtf8()
+                .split("\n")) {
             if (stored.containsExtended(name)) own.put(name, stored.getExtendedOrThrow(name));
             objects.removeExtended(name);
         }
@@ -101,7 +103,7 @@ public record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entr
     }
 
     /** Returns whether nothing is lost if the directory is removed once it is empty. */
-    boolean isDisposable() {
+    public boolean isDisposable() {
         return isPlain() && directory.getExtendedCount() == 0 && directory.getQuota() == 0;
     }
 

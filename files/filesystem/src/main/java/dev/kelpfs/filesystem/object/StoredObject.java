@@ -130,6 +130,4 @@ public record StoredObject(String key, Entry entry) {
                 ? Instant.ofEpochSecond(changed, entry.getAttributes().getCtimeNs())
                 : modified();
     }
-
-
 }

@@ -30,6 +30,8 @@ public final class Failures {
                     case NAME_TOO_LONG -> Errno.ENAMETOOLONG;
                     case READ_ONLY -> Errno.EROFS;
                     case WRITE_ONCE -> Errno.EPERM;
+                    case NOT_PERMITTED -> Errno.EACCES;
+                    case QUOTA_EXCEEDED -> Errno.EDQUOT;
                     case CROSS_BUCKET -> Errno.EXDEV;
                     case BUSY -> Errno.EBUSY;
                     case NO_SPACE -> Errno.ENOSPC;

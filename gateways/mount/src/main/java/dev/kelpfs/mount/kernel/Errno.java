@@ -28,6 +28,7 @@ public final class Errno {
     public static final int EOPNOTSUPP = 95;
     public static final int ENXIO = 6;
     public static final int ESTALE = 116;
+    public static final int EDQUOT = 122;
 
     private Errno() {}
 }
