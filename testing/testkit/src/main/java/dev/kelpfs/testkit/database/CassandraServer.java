@@ -1,12 +1,9 @@
 package dev.kelpfs.testkit.database;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.testkit.process.ManagedProcess;
 import dev.kelpfs.testkit.process.ProcessPlan;
-import dev.kelpfs.testkit.process.Signal;
 import dev.kelpfs.testkit.tls.TestAuthority;
 import java.io.IOException;
 import java.net.Socket;
@@ -21,7 +18,7 @@ import java.util.stream.Stream;
  * A single-node Cassandra server. The {@code kelp.cassandra} property names the directory with its jars, which
  * {@code real-databases} downloads. Requires Java 17. Clients may use TLS.
  */
-public final class CassandraServer implements DatabaseServer {
+public final class CassandraServer extends DatabaseServer {
     /**
      * Startup timeout. Cassandra needs about 20 seconds of CPU time to start, which takes much longer on a busy
      * machine.
@@ -56,12 +53,15 @@ public final class CassandraServer implements DatabaseServer {
             "java.base/java.nio",
             "java.base/java.net");
 
-    private final PortPair storage = PortPair.reserve();
-    private final PortPair clients = PortPair.reserve();
-    private final ProcessPlan plan;
-    private ManagedProcess process;
+    private final PortPair storage;
 
-    private CassandraServer(Path java, Path jars, Path directory) throws IOException, InterruptedException {
+    private CassandraServer(PortPair ports, PortPair storage, ProcessPlan plan) {
+        super(ports, plan);
+        this.storage = storage;
+    }
+
+    private static ProcessPlan configure(PortPair ports, PortPair storage, Path java, Path jars, Path directory)
+            throws IOException {
         TestAuthority authority = TestAuthority.named("cassandra");
         Files.writeString(authority(directory), authority.certificate());
         TestAuthority.Issued issued = authority.issue("localhost");
@@ -96,7 +96,7 @@ public final class CassandraServer implements DatabaseServer {
                   keystore: D/server.pem
                 """.replace("D/", directory + "/")
                 .replace("STORAGE", String.valueOf(storage.http()))
-                .replace("CLIENTS", String.valueOf(clients.http())));
+                .replace("CLIENTS", String.valueOf(ports.http())));
         Files.writeString(directory.resolve("logback.xml"), """
                 <configuration><appender name="out" class="ch.qos.logback.core.ConsoleAppender">
                 <encoder><pattern>%d %m%n</pattern></encoder>
@@ -107,7 +107,7 @@ public final class CassandraServer implements DatabaseServer {
                 "-XX:+UseSerialGC",
                 "-XX:TieredStopAtLevel=1",
                 "-Djdk.attach.allowAttachSelf=true",
-                "-Dcassandra.jmx.local.port=" + clients.grpc(),
+                "-Dcassandra.jmx.local.port=" + ports.grpc(),
                 "-Dcassandra.skip_wait_for_gossip_to_settle=0",
                 "-Dcassandra.initial_token=0",
                 "-Dio.netty.tryReflectionSetAccessible=true",
@@ -116,8 +116,7 @@ public final class CassandraServer implements DatabaseServer {
         EXPORTS.forEach(name -> command.add("--add-exports=" + name + "=ALL-UNNAMED"));
         OPENS.forEach(name -> command.add("--add-opens=" + name + "=ALL-UNNAMED"));
         command.addAll(List.of("-cp", directory + ":" + jars + "/*", "org.apache.cassandra.service.CassandraDaemon"));
-        this.plan = ProcessPlan.of("cassandra", directory, command);
-        this.process = start();
+        return ProcessPlan.of("cassandra", directory, command);
     }
 
     /** Starts the server. Skips the test if its jars or Java 17 are missing. */
@@ -130,13 +129,10 @@ public final class CassandraServer implements DatabaseServer {
         Optional<Path> java = java17();
         if (java.isEmpty())
             skip("skipping Cassandra tests: Java 17 is required but was not found in JAVA17_HOME or /usr/lib/jvm");
-        return new CassandraServer(java.orElseThrow(), Path.of(jars), directory);
-    }
-
-    /** Skips the test and also prints the reason, because Maven reports nothing when a whole class is skipped. */
-    private static void skip(String reason) {
-        System.out.println(reason);
-        abort(reason);
+        PortPair ports = PortPair.reserve();
+        PortPair storage = PortPair.reserve();
+        return started(new CassandraServer(
+                ports, storage, configure(ports, storage, java.orElseThrow(), Path.of(jars), directory)));
     }
 
     private static Optional<Path> java17() throws IOException {
@@ -167,16 +163,12 @@ public final class CassandraServer implements DatabaseServer {
     }
 
     @Override
-    public String address() {
-        return "127.0.0.1:" + clients.http();
-    }
-
-    private ManagedProcess start() throws InterruptedException {
+    ManagedProcess start(ProcessPlan plan) throws InterruptedException {
         ManagedProcess started = ManagedProcess.start(plan);
         for (int minute = 1; ; minute++) {
             try {
                 started.awaitUntil("Cassandra accepts connections", Await.MAX_TIMEOUT, () -> {
-                    try (Socket socket = new Socket("127.0.0.1", clients.http())) {
+                    try (Socket socket = new Socket("127.0.0.1", ports.http())) {
                         return socket.isConnected();
                     }
                 });
@@ -189,25 +181,8 @@ public final class CassandraServer implements DatabaseServer {
     }
 
     @Override
-    public void pause(boolean isPaused) {
-        process.signalAll(isPaused ? Signal.STOP : Signal.CONT);
-    }
-
-    @Override
-    public void kill() throws InterruptedException {
-        process.kill();
-    }
-
-    @Override
-    public void killAndStart() throws InterruptedException {
-        process.kill();
-        process = start();
-    }
-
-    @Override
     public void close() {
-        process.close();
+        super.close();
         storage.close();
-        clients.close();
     }
 }

@@ -1,14 +1,10 @@
 package dev.kelpfs.testkit.database;
 
-import static java.util.Objects.requireNonNull;
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import dev.kelpfs.filerstore.StoreSettings;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.testkit.process.ManagedProcess;
 import dev.kelpfs.testkit.process.ProcessPlan;
-import dev.kelpfs.testkit.process.Signal;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -23,23 +19,18 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A locally installed PostgreSQL or MariaDB server. The caller must have the JDBC driver on the class path. */
-public final class SqlServer implements DatabaseServer {
+public final class SqlServer extends DatabaseServer {
     private static final int MAX_STARTS = 100;
     private static final Path POSTGRES = Path.of("/usr/lib/postgresql");
 
-    private final PortPair port;
     private final String type;
     private final String user;
-    private final ProcessPlan plan;
-    private ManagedProcess process;
     private int databases;
 
-    private SqlServer(PortPair port, String type, String user, ProcessPlan plan) throws InterruptedException {
-        this.port = port;
+    private SqlServer(PortPair ports, String type, String user, ProcessPlan plan) {
+        super(ports, plan);
         this.type = type;
         this.user = user;
-        this.plan = plan;
-        this.process = start();
     }
 
     /** Starts PostgreSQL. Skips the test if it is not installed. */
@@ -54,7 +45,7 @@ public final class SqlServer implements DatabaseServer {
         if (versions.isEmpty())
             skip("skipping PostgreSQL tests: PostgreSQL is not installed (Debian: apt install postgresql)");
         Path bin = versions.getFirst();
-        PortPair port = PortPair.reserve();
+        PortPair ports = PortPair.reserve();
         Path data = directory.resolve("data");
         // PostgreSQL will not run as root.
         List<String> asUser = System.getProperty("user.name").equals("root")
@@ -74,8 +65,8 @@ public final class SqlServer implements DatabaseServer {
                         "kelp",
                         "-N",
                         "--locale=C.UTF-8"));
-        return new SqlServer(
-                port,
+        return started(new SqlServer(
+                ports,
                 "postgres2",
                 "kelp",
                 ProcessPlan.of(
@@ -87,12 +78,12 @@ public final class SqlServer implements DatabaseServer {
                                 "-D",
                                 data.toString(),
                                 "-p",
-                                String.valueOf(port.http()),
+                                String.valueOf(ports.http()),
                                 "-h",
                                 "127.0.0.1",
                                 // No Unix socket: its path could exceed the length limit.
                                 "-c",
-                                "unix_socket_directories=")));
+                                "unix_socket_directories="))));
     }
 
     /**
@@ -101,10 +92,10 @@ public final class SqlServer implements DatabaseServer {
      * @param options additional command-line options
      */
     public static SqlServer mariadb(Path directory, String... options) throws IOException, InterruptedException {
-        Path executable = DatabaseServer.executable("mariadbd").orElse(null);
-        if (executable == null)
-            skip("skipping MariaDB tests: MariaDB is not installed (Debian: apt install mariadb-server)");
-        PortPair port = PortPair.reserve();
+        Path executable = executable("mariadbd")
+                .orElseGet(() ->
+                        skip("skipping MariaDB tests: MariaDB is not installed (Debian: apt install mariadb-server)"));
+        PortPair ports = PortPair.reserve();
         String user = System.getProperty("user.name");
         run(
                 directory,
@@ -115,28 +106,22 @@ public final class SqlServer implements DatabaseServer {
                         "--datadir=" + directory.resolve("data"),
                         "--auth-root-authentication-method=normal",
                         "--skip-test-db"));
-        return new SqlServer(
-                port,
+        return started(new SqlServer(
+                ports,
                 "mysql2",
                 "root",
                 ProcessPlan.of(
                                 "mariadb",
                                 directory,
                                 List.of(
-                                        requireNonNull(executable).toString(),
+                                        executable.toString(),
                                         "--no-defaults",
                                         "--user=" + user,
                                         "--datadir=" + directory.resolve("data"),
-                                        "--port=" + port.http(),
+                                        "--port=" + ports.http(),
                                         "--bind-address=127.0.0.1",
                                         "--socket=" + directory.resolve("socket")))
-                        .withArguments(options));
-    }
-
-    /** Skips the test and also prints the reason, because Maven reports nothing when a whole class is skipped. */
-    private static void skip(String reason) {
-        System.out.println(reason);
-        abort(reason);
+                        .withArguments(options)));
     }
 
     private static List<String> with(List<String> first, String... more) {
@@ -173,7 +158,7 @@ public final class SqlServer implements DatabaseServer {
                         "hostname",
                         "127.0.0.1",
                         "port",
-                        String.valueOf(port.http()),
+                        String.valueOf(ports.http()),
                         "username",
                         user,
                         "database",
@@ -201,7 +186,8 @@ public final class SqlServer implements DatabaseServer {
      * Starts the server with retries, because PostgreSQL will not start until the last process of a killed server has
      * exited.
      */
-    private ManagedProcess start() throws InterruptedException {
+    @Override
+    ManagedProcess start(ProcessPlan plan) throws InterruptedException {
         for (int attempt = 1; attempt < MAX_STARTS; attempt++) {
             ManagedProcess started = ManagedProcess.start(plan);
             started.awaitUntil(
@@ -218,32 +204,5 @@ public final class SqlServer implements DatabaseServer {
         try (Connection connection = connect("")) {
             return connection.isValid(5);
         }
-    }
-
-    @Override
-    public String address() {
-        return "127.0.0.1:" + port.http();
-    }
-
-    @Override
-    public void pause(boolean isPaused) {
-        process.signalAll(isPaused ? Signal.STOP : Signal.CONT);
-    }
-
-    @Override
-    public void kill() throws InterruptedException {
-        process.kill();
-    }
-
-    @Override
-    public void killAndStart() throws InterruptedException {
-        process.kill();
-        process = start();
-    }
-
-    @Override
-    public void close() {
-        process.close();
-        port.close();
     }
 }

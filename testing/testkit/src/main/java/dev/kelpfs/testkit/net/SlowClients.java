@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /**
@@ -61,7 +60,6 @@ public final class SlowClients implements AutoCloseable {
     private final List<SocketChannel> channels = new ArrayList<>();
     private final AtomicInteger started = new AtomicInteger();
     private final AtomicInteger ended = new AtomicInteger();
-    private final AtomicLong sentBytes = new AtomicLong();
     private final byte drip;
     private final Thread thread =
             Thread.ofPlatform().name("slow-clients").daemon().unstarted(this::run);
@@ -110,10 +108,6 @@ public final class SlowClients implements AutoCloseable {
         return ended.get();
     }
 
-    public long sentBytes() {
-        return sentBytes.get();
-    }
-
     private void run() {
         long nextDrip = System.nanoTime() + DRIP_INTERVAL.toNanos();
         try {
@@ -137,7 +131,7 @@ public final class SlowClients implements AutoCloseable {
             if (key.isConnectable()) channel.finishConnect();
             boolean first = pending.head.position() == 0;
             int sent = pending.send(channel);
-            sentBytes.addAndGet(sent);
+
             if (first && sent > 0) started.incrementAndGet();
             key.interestOps(pending.isDone() ? 0 : SelectionKey.OP_WRITE);
         } catch (IOException e) {
@@ -148,7 +142,7 @@ public final class SlowClients implements AutoCloseable {
     private void sendSlowly(SelectionKey key) {
         if (!key.isValid() || !((Pending) key.attachment()).isDone()) return;
         try {
-            sentBytes.addAndGet(((SocketChannel) key.channel()).write(ByteBuffer.wrap(new byte[] {drip})));
+            ((SocketChannel) key.channel()).write(ByteBuffer.wrap(new byte[] {drip}));
         } catch (IOException e) {
             end(key);
         }

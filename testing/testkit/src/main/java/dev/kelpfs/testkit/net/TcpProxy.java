@@ -60,16 +60,6 @@ public final class TcpProxy implements AutoCloseable {
         return proxy;
     }
 
-    /** Returns the name of the side that opens connections. */
-    public String sender() {
-        return sender;
-    }
-
-    /** Returns the name of the side that accepts connections. */
-    public String receiver() {
-        return receiver;
-    }
-
     /** Returns the address to which {@link #sender()} connects. */
     public InetSocketAddress address() {
         return listen;
