@@ -1,128 +1,131 @@
 package dev.kelpfs.benchmarks.failover;
 
+import dev.kelpfs.benchmarks.runner.HttpFiles;
+import dev.kelpfs.benchmarks.runner.Run;
+import dev.kelpfs.benchmarks.runner.Workspace;
+import dev.kelpfs.client.ClientOptions;
+import dev.kelpfs.client.KelpClient;
+import dev.kelpfs.client.NewFile;
+import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.Await;
-import dev.kelpfs.testkit.TestDirectory;
-import dev.kelpfs.testkit.net.PortPair;
 import dev.kelpfs.testkit.process.ManagedProcess;
 import dev.kelpfs.testkit.process.ProcessPlan;
 import dev.kelpfs.testkit.process.Signal;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
-import java.nio.file.Path;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Three masters and three volume servers on {@code localhost}. Servers must be started and killed from a single thread.
+ * Three masters and three volume servers, which end with their workspace. Servers must be started and killed from a
+ * single thread.
  */
-final class Cluster implements AutoCloseable {
+final class Cluster {
     static final int SERVERS = 3;
-    /**
-     * Timeout for awaited conditions. It is generous because a cluster with a million volumes can take minutes to
-     * start.
-     */
+
+    /** The pause between two rounds. */
+    static final Duration SETTLE_TIME = Duration.ofSeconds(5);
+
+    static final byte[] CONTENT = new byte[1024];
+
+    /** Timeout for awaited conditions. A cluster with a million volumes can take minutes to start. */
     private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
     /** Exit codes of processes that were stopped deliberately. */
     private static final Set<Integer> EXPECTED_EXIT_CODES = Set.of(0, 128 + 9, 128 + 15);
 
-    private static final Pattern NODE = Pattern.compile("localhost:[0-9]+\"");
+    final Deployment deployment;
+    final Workspace workspace;
+    final Curl curl;
 
-    private final Deployment deployment;
-    private final Path weed;
-    private final TestDirectory directory;
-    private final TextClient client;
-    private final int maxVolumes;
-    private final List<PortPair> masterPorts = new ArrayList<>();
-    private final List<PortPair> volumePorts = new ArrayList<>();
-    private final List<PortPair> filerPorts = new ArrayList<>();
-    private final List<PortPair> s3Ports = new ArrayList<>();
+    /** Runs background clients, which are interrupted when the workspace is closed. */
+    final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+
+    private final List<Node> nodes;
     private final Map<String, ManagedProcess> processes = new HashMap<>();
 
-    /**
-     * Reserves ports for a cluster.
-     *
-     * @param maxVolumes maximum number of volumes per server; 0 for the default
-     */
-    Cluster(Deployment deployment, Path weed, TestDirectory directory, TextClient client, int maxVolumes) {
+    private record Node(
+            InetSocketAddress master, InetSocketAddress volume, InetSocketAddress filer, InetSocketAddress s3) {}
+
+    Cluster(Deployment deployment, Workspace workspace) throws IOException {
         this.deployment = deployment;
-        this.weed = weed;
-        this.directory = directory;
-        this.client = client;
-        this.maxVolumes = maxVolumes;
-        for (int i = 0; i < SERVERS; i++) {
-            masterPorts.add(PortPair.reserve());
-            volumePorts.add(PortPair.reserve());
-            filerPorts.add(PortPair.reserve());
-            s3Ports.add(PortPair.reserve());
-        }
+        this.workspace = workspace;
+        this.curl = new Curl(Files.write(workspace.resolve("file"), CONTENT));
+        this.nodes = Stream.generate(() ->
+                        new Node(workspace.reserve(), workspace.reserve(), workspace.reserve(), workspace.reserve()))
+                .limit(SERVERS)
+                .toList();
+        workspace.own(threads::shutdownNow);
     }
 
-    /** Returns a master's host and port. */
-    String master(int index) {
-        return "localhost:" + masterPorts.get(index).http();
+    InetSocketAddress master(int index) {
+        return nodes.get(index).master;
     }
 
-    /** Returns a volume server's host and port. */
-    String volume(int index) {
-        return "localhost:" + volumePorts.get(index).http();
+    InetSocketAddress volume(int index) {
+        return nodes.get(index).volume;
     }
 
-    /** Returns an S3 gateway's host and port. */
-    String s3(int index) {
-        return "localhost:" + s3Ports.get(index).http();
+    InetSocketAddress s3(int index) {
+        return nodes.get(index).s3;
     }
 
     List<ServerAddress> masters() {
-        return masterPorts.stream()
-                .map(ports -> ServerAddress.parse("localhost:" + ports.http()))
+        return nodes.stream()
+                .map(node -> ServerAddress.parse(HttpFiles.hostPort(node.master)))
                 .toList();
     }
 
-    /** Starts all stopped processes without waiting for them. */
-    void startAll() {
+    /** Connects a Kelp client that knows all masters. */
+    KelpClient connect() {
+        return workspace.own(KelpClient.connect(ClientOptions.of(masters())));
+    }
+
+    /** Starts all stopped processes without waiting for them. The flags are for separate volume servers. */
+    void startAll(String... volumeFlags) {
         for (int i = 0; i < SERVERS; i++) {
-            if (deployment != Deployment.SIX) {
-                List<String> server = new ArrayList<>(List.of(
-                        "-master.ip=localhost",
-                        "-master.port=" + masterPorts.get(i).http(),
-                        "-dir=./" + i,
-                        "-volume.port=" + volumePorts.get(i).http(),
-                        "-master.peers=" + peers()));
-                server.addAll(
-                        deployment == Deployment.THREE
-                                ? List.of("-volume.preStopSeconds=0")
-                                : List.of(
-                                        "-s3",
-                                        "-s3.port=" + s3Ports.get(i).http(),
-                                        "-filer.port=" + filerPorts.get(i).http(),
-                                        "-master.defaultReplication=001"));
-                start("server" + i, "server", server.toArray(new String[0]));
-            } else {
+            Node node = nodes.get(i);
+            if (deployment == Deployment.SIX) {
                 startMaster(i);
-                List<String> volume = new ArrayList<>(List.of(
-                        "-ip=localhost",
-                        "-dir=./" + i,
-                        "-port=" + volumePorts.get(i).http(),
-                        "-mserver=" + peers(),
-                        "-preStopSeconds=0"));
-                if (maxVolumes > 0) volume.add("-max=" + maxVolumes);
-                start("volume" + i, "volume", volume.toArray(new String[0]));
+                start(plan(
+                                "volume",
+                                i,
+                                "-dir=./" + i,
+                                "-port=" + node.volume.getPort(),
+                                "-mserver=" + peers(),
+                                "-preStopSeconds=0")
+                        .withArguments(volumeFlags));
+                continue;
             }
+            ProcessPlan server = plan(
+                    "server",
+                    i,
+                    "-dir=./" + i,
+                    "-master.port=" + node.master.getPort(),
+                    "-volume.port=" + node.volume.getPort(),
+                    "-master.peers=" + peers());
+            start(
+                    deployment == Deployment.THREE
+                            ? server.withArguments("-volume.preStopSeconds=0")
+                            : server.withArguments(
+                                    "-s3",
+                                    "-s3.port=" + node.s3.getPort(),
+                                    "-filer.port=" + node.filer.getPort(),
+                                    "-master.defaultReplication=001"));
         }
     }
 
@@ -132,13 +135,7 @@ final class Cluster implements AutoCloseable {
     }
 
     private void startMaster(int index) {
-        start(
-                "master" + index,
-                "master",
-                "-ip=localhost",
-                "-port=" + masterPorts.get(index).http(),
-                "-mdir=./" + index,
-                "-peers=" + peers());
+        start(plan("master", index, "-port=" + master(index).getPort(), "-mdir=./" + index, "-peers=" + peers()));
     }
 
     /** Returns the process that hosts a master. */
@@ -152,9 +149,9 @@ final class Cluster implements AutoCloseable {
         for (ManagedProcess process : processes.values()) process.kill();
     }
 
-    /** A condition that is polled until it holds. */
+    /** A condition that is polled until it holds. A failed request counts as false. */
     interface Condition {
-        boolean holds() throws InterruptedException;
+        boolean holds() throws IOException, InterruptedException;
     }
 
     /**
@@ -162,46 +159,55 @@ final class Cluster implements AutoCloseable {
      *
      * @throws AssertionError on timeout, or if a server exits unexpectedly
      */
-    void await(String what, Ticker ticker, Condition condition) throws InterruptedException {
-        long startNanos = ticker.nanos();
-        while (!condition.holds()) {
-            if (ticker.since(startNanos).compareTo(TIMEOUT) > 0)
+    void await(String what, Condition condition) throws InterruptedException {
+        long startNanos = Ticker.system().nanos();
+        while (!holds(condition)) {
+            if (Ticker.system().since(startNanos).compareTo(TIMEOUT) > 0)
                 throw new AssertionError("timed out after " + TIMEOUT + " waiting until: " + what);
             requireNoneFailed(what);
             Thread.sleep(POLL_INTERVAL);
         }
     }
 
-    private void requireNoneFailed(String what) throws InterruptedException {
-        for (Map.Entry<String, ManagedProcess> each : processes.entrySet()) {
-            if (each.getValue().isAlive()) continue;
-            int code = each.getValue().awaitExit(Await.MAX_TIMEOUT);
-            if (EXPECTED_EXIT_CODES.contains(code)) continue;
-            throw new AssertionError(each.getKey() + " exited unexpectedly with code " + code + " while waiting until: "
-                    + what + "\n" + each.getValue().log().tail());
+    static boolean holds(Condition condition) throws InterruptedException {
+        try {
+            return condition.holds();
+        } catch (IOException e) {
+            return false;
         }
     }
 
-    /** Waits until a master accepts connections. Uses little CPU, so as not to slow down the master's startup. */
-    void awaitOpen(int index) throws InterruptedException {
-        InetSocketAddress address = new InetSocketAddress(
-                InetAddress.getLoopbackAddress(), masterPorts.get(index).http());
-        Await.until("the port of " + master(index) + " is open", Await.MAX_TIMEOUT, () -> {
-            requireNoneFailed("the port is open");
-            try (Socket socket = new Socket()) {
-                socket.connect(address);
-                return true;
-            }
+    /** Waits until the client has stored a file, and returns the seconds since the given time. */
+    double awaitWrite(KelpClient client, long startNanos) throws InterruptedException {
+        await("a file is stored", () -> {
+            client.put(NewFile.of(CONTENT), Placement.DEFAULT);
+            return true;
         });
+        return Run.secondsSince(startNanos);
+    }
+
+    /** Waits until curl has stored a file through a master, and returns the seconds since the given time. */
+    double awaitWrite(int master, long startNanos) throws InterruptedException {
+        await("a file is stored", () -> curl.write(master(master)));
+        return Run.secondsSince(startNanos);
+    }
+
+    private void requireNoneFailed(String what) throws InterruptedException {
+        for (ManagedProcess process : processes.values()) {
+            if (process.isAlive()) continue;
+            int code = process.awaitExit(Await.MAX_TIMEOUT);
+            if (EXPECTED_EXIT_CODES.contains(code)) continue;
+            throw new AssertionError(process.plan().name() + " exited unexpectedly with code " + code
+                    + " while waiting until: " + what + "\n" + process.log().tail());
+        }
     }
 
     int awaitLeader() throws InterruptedException {
         return Await.value("a leader is elected", Await.MAX_TIMEOUT, () -> {
             requireNoneFailed("a leader is elected");
             for (int i = 0; i < SERVERS; i++) {
-                boolean isLeader = masterProcess(i).isAlive()
-                        && client.text(master(i) + "/cluster/status").contains("\"IsLeader\":true");
-                if (isLeader) return Optional.of(i);
+                if (masterProcess(i).isAlive() && get(i, "/cluster/status").contains("\"IsLeader\":true"))
+                    return Optional.of(i);
             }
             return Optional.empty();
         });
@@ -210,42 +216,30 @@ final class Cluster implements AutoCloseable {
     /** Waits until every master reports all volume servers as connected. */
     void awaitHealthy() throws InterruptedException {
         for (int i = 0; i < SERVERS; i++) {
-            String master = master(i);
-            await(master + " lists all volume servers", Ticker.system(), () -> listsAllVolumeServers(master));
+            int master = i;
+            await("master " + i + " lists all volume servers", () -> {
+                String tree = get(master, "/dir/status");
+                return !tree.contains("presumed")
+                        && nodes.stream().allMatch(node -> tree.contains(HttpFiles.hostPort(node.volume) + "\""));
+            });
         }
     }
 
-    private boolean listsAllVolumeServers(String master) throws InterruptedException {
-        String tree;
-        try {
-            tree = client.text(master + "/dir/status");
-        } catch (IOException e) {
-            return false;
-        }
-        if (tree.contains("presumed")) return false;
-        Set<String> nodes = new HashSet<>();
-        Matcher found = NODE.matcher(tree);
-        while (found.find()) nodes.add(found.group());
-        return nodes.size() >= SERVERS;
+    /** Returns a master's response to a GET request. */
+    String get(int master, String target) throws IOException, InterruptedException {
+        return new String(workspace.http().get(master(master), target), StandardCharsets.UTF_8);
     }
 
     private String peers() {
-        return masterPorts.stream().map(ports -> "localhost:" + ports.http()).collect(Collectors.joining(","));
+        return masters().stream().map(ServerAddress::http).collect(Collectors.joining(","));
     }
 
-    private void start(String name, String command, String... arguments) {
-        ManagedProcess before = processes.get(name);
-        if (before != null && before.isAlive()) return;
-        processes.put(
-                name,
-                ManagedProcess.start(ProcessPlan.of(name, directory.path(), List.of(weed.toString(), command))
-                        .withArguments(arguments)));
+    private ProcessPlan plan(String command, int index, String... flags) {
+        return workspace.weed(command + index, command, "-ip=" + Workspace.HOST).withArguments(flags);
     }
 
-    @Override
-    public void close() {
-        processes.values().forEach(ManagedProcess::close);
-        for (List<PortPair> ports : List.of(masterPorts, volumePorts, filerPorts, s3Ports))
-            ports.forEach(PortPair::close);
+    private void start(ProcessPlan plan) {
+        ManagedProcess before = processes.get(plan.name());
+        if (before == null || !before.isAlive()) processes.put(plan.name(), workspace.start(plan));
     }
 }

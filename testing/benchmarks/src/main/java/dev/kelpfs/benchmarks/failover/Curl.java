@@ -1,7 +1,9 @@
 package dev.kelpfs.benchmarks.failover;
 
+import dev.kelpfs.benchmarks.runner.HttpFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,8 +34,9 @@ final class Curl {
      *
      * @return {@code host:port/fid}, or empty on failure
      */
-    Optional<String> assign(String master, String query) throws InterruptedException {
-        Matcher found = ASSIGNED.matcher(run("-m", "30", "http://" + master + "/dir/assign" + query));
+    Optional<String> assign(InetSocketAddress master, String query) throws InterruptedException {
+        Matcher found =
+                ASSIGNED.matcher(run("-m", "30", "http://" + HttpFiles.hostPort(master) + "/dir/assign" + query));
         return found.find() ? Optional.of(found.group(2) + "/" + found.group(1)) : Optional.empty();
     }
 
@@ -42,7 +45,7 @@ final class Curl {
      *
      * @return whether both steps succeeded
      */
-    boolean write(String master) throws InterruptedException {
+    boolean write(InetSocketAddress master) throws InterruptedException {
         Optional<String> location = assign(master, "");
         return location.isPresent()
                 && run(

@@ -6,18 +6,17 @@ enum Deployment {
      * Separate {@code weed master} and {@code weed volume} processes: killing a master leaves all volume servers
      * running.
      */
-    SIX("six", "six processes"),
+    SIX("six processes"),
     /** {@code weed server}: a master and a volume server share a process and are killed together. */
-    THREE("three", "three processes"),
+    THREE("three processes"),
 
     /** {@code weed server -s3}: each process also has a filer and an S3 gateway. */
-    S3("s3", "three S3 nodes");
+    S3("three S3 nodes");
 
-    final String argument;
     final String label;
 
-    Deployment(String argument, String label) {
-        this.argument = argument;
+    Deployment(String label) {
+
         this.label = label;
     }
 }

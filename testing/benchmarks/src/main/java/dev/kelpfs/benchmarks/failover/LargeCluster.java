@@ -1,13 +1,14 @@
 package dev.kelpfs.benchmarks.failover;
 
-import dev.kelpfs.client.ClientOptions;
+import dev.kelpfs.benchmarks.runner.Figure;
+import dev.kelpfs.benchmarks.runner.Run;
+import dev.kelpfs.benchmarks.runner.Unit;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.NewFile;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.process.ManagedProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,81 +20,61 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Three real masters and many simulated volume servers, with repeated fault injection. Not thread-safe. */
-final class LargeCluster implements AutoCloseable {
-    private static final byte[] CONTENT = new byte[1024];
-    /** Time to let the cluster settle between two injected failures. */
-    private static final Duration SETTLE_TIME = Duration.ofSeconds(5);
+final class LargeCluster {
     /**
      * Additional settle time per volume, so that the follower masters, including the one that just restarted, are ready
      * to take over.
      */
     private static final Duration SETTLE_TIME_PER_VOLUME = Duration.ofNanos(25_000);
 
+    private static final double CONVERGENCE_SECONDS = 10;
     private static final Duration IDLE = Duration.ofSeconds(20);
     private static final Pattern TOTAL = Pattern.compile("(?m)^Total +[0-9]+ +([0-9]+)");
 
     private final Cluster cluster;
-    private final TextClient http;
-    private final Ticker ticker;
+    private final Run run;
+    private final Ticker ticker = Ticker.system();
+    private final String label;
     private final int servers;
     private final int volumes;
     private final KelpClient client;
     private final SimulatedVolumeServers simulated;
     private final long idleBytes;
 
-    /**
-     * Measurements for one failure.
-     *
-     * @param writeMillis time from the failure until a new Kelp client write succeeded
-     * @param convergenceMillis time until the leader knew which servers were up
-     * @param cpuMillis CPU time that the leader used until convergence
-     * @param residentBytes the leader's peak resident memory
-     * @param lookups number of lookups of an unaffected volume on a surviving master
-     */
-    record Outage(
-            long writeMillis,
-            long convergenceMillis,
-            long cpuMillis,
-            long residentBytes,
-            long lookups,
-            long failedLookups) {}
-
-    private LargeCluster(Cluster cluster, TextClient http, Ticker ticker, int servers, int volumes)
-            throws IOException, InterruptedException {
+    /** Starts the masters and the simulated servers, and waits until all volumes are registered. */
+    LargeCluster(Run run, Cluster cluster, int servers, int volumes) throws Exception {
+        this.run = run;
         this.cluster = cluster;
-        this.http = http;
-        this.ticker = ticker;
         this.servers = servers;
         this.volumes = volumes / servers * servers;
+        this.label = String.format(Locale.ROOT, "%,d servers, %,d volumes, ", servers, this.volumes);
+        cluster.startMasters();
         this.idleBytes = liveBytes(cluster.masterProcess(cluster.awaitLeader()));
-        this.simulated = new SimulatedVolumeServers(cluster.masters(), servers, volumes / servers, ticker);
-        this.client = KelpClient.connect(ClientOptions.of(cluster.masters()));
+        this.simulated = cluster.workspace.own(
+                new SimulatedVolumeServers(cluster.masters(), servers, volumes / servers, ticker));
+        this.client = cluster.connect();
+        run.time(label + "first registration", this::awaitConverged);
     }
 
-    /** Starts the cluster and blocks until every master knows all volumes. */
-    static LargeCluster start(
-            Path weed, TestDirectory directory, TextClient http, Ticker ticker, int servers, int volumes)
-            throws IOException, InterruptedException {
-        Cluster masters = new Cluster(Deployment.SIX, weed, directory, http, 0);
-        LargeCluster cluster;
-        try {
-            masters.startMasters();
-            cluster = new LargeCluster(masters, http, ticker, servers, volumes);
-        } catch (Throwable e) {
-            masters.close();
-            throw e;
+    /** Measures the given parts. Those that take long to recover from run for at most three rounds. */
+    void measure(List<String> parts, int rounds) throws Exception {
+        int few = Math.min(rounds, 3);
+        if (parts.contains("leader")) repeat(rounds, this::killLeader);
+        if (parts.contains("rack")) repeat(few, this::killRack);
+        if (parts.contains("reconnect")) repeat(few, this::reconnectAll);
+        if (parts.contains("restart")) repeat(few, this::restartAll);
+        if (!parts.contains("idle")) return;
+        run.record(label + "leader CPU when idle, in cores", Unit.RATIO, idleShare())
+                .atMost(0.05);
+        run.record(label + "leader memory per volume replica", Unit.BYTES, bytesPerReplica())
+                .atMost(600);
+    }
+
+    private void repeat(int rounds, Run.Step outage) throws Exception {
+        for (int i = 0; i < rounds; i++) {
+            Failover.calibrate(run);
+            outage.run();
         }
-        try {
-            long startNanos = ticker.nanos();
-            cluster.awaitConverged();
-            System.out.printf(
-                    "%s registered after %.1f s%n",
-                    cluster.describe(), ticker.since(startNanos).toMillis() / 1000.0);
-        } catch (Throwable e) {
-            cluster.close();
-            throw e;
-        }
-        return cluster;
     }
 
     /**
@@ -105,14 +86,14 @@ final class LargeCluster implements AutoCloseable {
         int leader = awaitConnected();
         for (int i = 0; i < Cluster.SERVERS; i++) {
             int master = i;
-            await("master " + i + " finds volume " + volumes, () -> isFound(master, volumes));
+            cluster.await("master " + i + " finds volume " + volumes, () -> isFound(master, volumes));
         }
         return leader;
     }
 
     /** Waits until all servers are connected to the current leader. */
     private int awaitConnected() throws InterruptedException {
-        await(
+        cluster.await(
                 "all servers are connected to one master",
                 () -> cluster.masters().stream().anyMatch(this::hasAll));
         return cluster.masters()
@@ -126,24 +107,14 @@ final class LargeCluster implements AutoCloseable {
         return simulated.connectedTo(master) == servers;
     }
 
-    private boolean isFound(int master, int volume) {
-        try {
-            return http.text(cluster.master(master) + "/dir/lookup?volumeId=" + volume)
-                    .contains("\"url\"");
-        } catch (IOException e) {
-            return false;
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
-    private void await(String what, Cluster.Condition condition) throws InterruptedException {
-        cluster.await(what, ticker, condition);
+    private boolean isFound(int master, int volume) throws InterruptedException {
+        return Cluster.holds(
+                () -> cluster.get(master, "/dir/lookup?volumeId=" + volume).contains("\"url\""));
     }
 
     /** Kills the leader. */
-    Outage killLeader() throws Exception {
+    private void killLeader() throws Exception {
+        String name = "leader killed";
         int leader = settledLeader();
         Lookups probe = lookups((leader + 1) % Cluster.SERVERS);
         long[] before = new long[Cluster.SERVERS];
@@ -151,96 +122,95 @@ final class LargeCluster implements AutoCloseable {
         ManagedProcess process = cluster.masterProcess(leader);
         long startNanos = ticker.nanos();
         process.kill();
-        long writeMillis = awaitWrite(startNanos);
+        recordWrite(name, startNanos).eachAtMost(1).atMost(0.5);
         int next = awaitConnected();
-        Outage outage = outage(startNanos, writeMillis, next, before[next], probe);
+        recordConvergence(name, startNanos, next, before[next]);
+        probe.stop(run, label + name + ", lookups during the outage");
         cluster.startMasters();
-        return outage;
     }
 
     /**
      * Kills the servers in one rack and restarts them afterwards. The failure counts as detected once lookups of the
      * rack's volumes fail on the leader.
      */
-    Outage killRack() throws Exception {
+    private void killRack() throws Exception {
+        String name = "rack of " + simulated.firstRackServers() + " killed";
         int leader = settledLeader();
         Lookups probe = lookups((leader + 1) % Cluster.SERVERS);
         long before = cpuMillis(leader);
         long startNanos = ticker.nanos();
         simulated.killRack();
-        long writeMillis = awaitWrite(startNanos);
-        await(
+        recordWrite(name, startNanos).eachAtMost(2).atMost(1);
+        cluster.await(
                 "the rack's volumes are gone",
                 () -> !isFound(leader, 1) && !isFound(leader, simulated.lastVolumeOfFirstRack()));
-        Outage outage = outage(startNanos, writeMillis, leader, before, probe);
+        recordConvergence(name, startNanos, leader, before);
+        probe.stop(run, label + name + ", lookups during the outage");
         simulated.startRack();
-        return outage;
     }
 
     /** Drops the connections of all volume servers, which then reconnect simultaneously. No lookups are sent. */
-    Outage reconnectAll() throws Exception {
+    private void reconnectAll() throws Exception {
+        String name = "all servers killed and restarted";
         int leader = settledLeader();
         simulated.killAll();
         long before = cpuMillis(leader);
         long startNanos = ticker.nanos();
         simulated.startAll();
-        long writeMillis = awaitWrite(startNanos);
+        recordWrite(name, startNanos).eachAtMost(CONVERGENCE_SECONDS);
         int next = awaitConnected();
         if (next != leader) System.out.println("The leader has changed");
-        return outage(startNanos, writeMillis, next, next == leader ? before : 0, null);
+        recordConvergence(name, startNanos, next, next == leader ? before : 0);
     }
 
     /** Kills all servers and masters, and restarts them simultaneously. */
-    Outage restartAll() throws Exception {
+    private void restartAll() throws Exception {
+        String name = "all servers and masters killed and restarted";
         settledLeader();
         simulated.killAll();
         cluster.killAll();
         long startNanos = ticker.nanos();
         cluster.startMasters();
         simulated.startAll();
-        long writeMillis = awaitWrite(startNanos);
-        return outage(startNanos, writeMillis, awaitConverged(), 0, null);
+        recordWrite(name, startNanos).eachAtMost(CONVERGENCE_SECONDS);
+        recordConvergence(name, startNanos, awaitConverged(), 0);
     }
 
     private int settledLeader() throws InterruptedException, KelpException {
         awaitConverged();
-        Thread.sleep(SETTLE_TIME.plus(SETTLE_TIME_PER_VOLUME.multipliedBy(volumes)));
+        Thread.sleep(Cluster.SETTLE_TIME.plus(SETTLE_TIME_PER_VOLUME.multipliedBy(volumes)));
         int leader = awaitConverged();
-        client.put(NewFile.of(CONTENT), Placement.DEFAULT);
+        client.put(NewFile.of(Cluster.CONTENT), Placement.DEFAULT);
         return leader;
     }
 
     private Lookups lookups(int master) {
-        return Lookups.start(http, cluster.master(master), Integer.toString(volumes), simulated.lastAddress());
+        return new Lookups(cluster, master, Integer.toString(volumes), simulated.lastAddress());
     }
 
-    private long awaitWrite(long startNanos) throws InterruptedException {
-        await("a file is stored", this::tryWrite);
-        return ticker.since(startNanos).toMillis();
+    /** Waits for the next write, and records the time since the failure. */
+    private Figure recordWrite(String name, long startNanos) throws InterruptedException {
+        return run.record(
+                label + name + ", time to next write (Kelp client)",
+                Unit.SECONDS,
+                cluster.awaitWrite(client, startNanos));
     }
 
-    private boolean tryWrite() {
-        try {
-            client.put(NewFile.of(CONTENT), Placement.DEFAULT);
-            return true;
-        } catch (KelpException e) {
-            return false;
-        }
-    }
-
-    private Outage outage(long startNanos, long writeMillis, int leader, long cpuBefore, Lookups probe)
-            throws IOException, InterruptedException {
-        long convergenceMillis = ticker.since(startNanos).toMillis();
-        long cpuMillis = cpuMillis(leader) - cpuBefore;
-        long residentBytes = cluster.masterProcess(leader).status().peakResidentBytes();
-        if (probe != null) probe.stop();
-        return new Outage(
-                writeMillis,
-                convergenceMillis,
-                cpuMillis,
-                residentBytes,
-                probe == null ? 0 : probe.sent(),
-                probe == null ? 0 : probe.failed());
+    /** Records the time and the leader's resources that it took until its topology was complete again. */
+    private void recordConvergence(String name, long startNanos, int leader, long cpuBefore) throws IOException {
+        run.record(
+                        label + name + ", time until the leader's topology converges",
+                        Unit.SECONDS,
+                        Run.secondsSince(startNanos))
+                .eachAtMost(CONVERGENCE_SECONDS);
+        run.record(
+                        label + name + ", leader CPU time until convergence",
+                        Unit.SECONDS,
+                        (cpuMillis(leader) - cpuBefore) / 1e3)
+                .eachAtMost(CONVERGENCE_SECONDS);
+        run.megabytes(
+                label + name + ", peak leader memory",
+                cluster.masterProcess(leader).status().peakResidentBytes());
     }
 
     private long cpuMillis(int master) throws IOException {
@@ -248,12 +218,12 @@ final class LargeCluster implements AutoCloseable {
     }
 
     /** Returns the leader's memory use per volume replica: its live heap, minus that of a master without volumes. */
-    double bytesPerReplica() throws IOException, InterruptedException {
+    private double bytesPerReplica() throws IOException, InterruptedException {
         return (double) (liveBytes(cluster.masterProcess(awaitConverged())) - idleBytes) / volumes;
     }
 
     /** Returns the fraction of a core that the leader uses when it handles only heartbeats. */
-    double idleShare() throws IOException, InterruptedException, KelpException {
+    private double idleShare() throws IOException, InterruptedException, KelpException {
         int leader = settledLeader();
         long before = cpuMillis(leader);
         long startNanos = ticker.nanos();
@@ -275,21 +245,5 @@ final class LargeCluster implements AutoCloseable {
             throw new IOException(String.join(" ", command) + " printed "
                     + text.lines().findFirst().orElse("nothing"));
         return Long.parseLong(total.group(1));
-    }
-
-    /** Returns the number of servers in a rack. */
-    int rack() {
-        return simulated.firstRackServers();
-    }
-
-    String describe() {
-        return String.format(Locale.ROOT, "%,d servers, %,d volumes", servers, volumes);
-    }
-
-    @Override
-    public void close() {
-        client.close();
-        simulated.close();
-        cluster.close();
     }
 }

@@ -1,17 +1,16 @@
 package dev.kelpfs.benchmarks.failover;
 
+import dev.kelpfs.benchmarks.runner.Endpoint;
+import dev.kelpfs.benchmarks.runner.Run;
+import dev.kelpfs.benchmarks.runner.Unit;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.testkit.Await;
-import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.master.LookupVolumeRequest;
 import dev.kelpfs.wire.master.LookupVolumeResponse.VolumeIdLocation;
 import dev.kelpfs.wire.master.SeaweedGrpc;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,52 +26,37 @@ final class ManyVolumes {
 
     private ManyVolumes() {}
 
-    /**
-     * Results for each restart: the time until a write succeeds, and the time until every master can look up every
-     * volume.
-     */
-    record Results(List<Long> writeMillis, List<Long> foundMillis) {}
-
-    static Results measure(
-            Path weed, TextClient client, Ticker ticker, MachineSpeed machineSpeed, int volumes, int restarts)
-            throws Exception {
-        int maxVolumes = volumes / Cluster.SERVERS + BATCH;
-        try (TestDirectory directory = TestDirectory.create("bench-volumes");
-                Cluster cluster = new Cluster(Deployment.SIX, weed, directory, client, maxVolumes)) {
-            Path file = directory.resolve("file");
-            Files.write(file, new byte[1024]);
-            Curl curl = new Curl(file);
-            cluster.startAll();
+    static void measure(Run run, Cluster cluster, int volumes, int restarts) throws Exception {
+        String label = "six processes, all killed and restarted with " + volumes + " volumes, time ";
+        String capacity = "-max=" + (volumes / Cluster.SERVERS + BATCH);
+        cluster.startAll(capacity);
+        cluster.awaitHealthy();
+        Set<String> ids = grow(cluster, volumes);
+        cluster.await("a write succeeds", () -> cluster.curl.write(cluster.master(0)));
+        for (int i = 0; i < restarts; i++) {
+            cluster.killAll();
+            Failover.calibrate(run);
+            long startNanos = Ticker.system().nanos();
+            cluster.startAll(capacity);
+            new Endpoint(cluster.masterProcess(0), cluster.master(0)).awaitOpen();
+            run.record(label + "to next write", Unit.SECONDS, cluster.awaitWrite(0, startNanos))
+                    .eachAtMost(Failover.START_SECONDS);
+            awaitFound(cluster, ids);
+            run.record(label + "until every master finds all volumes", Unit.SECONDS, Run.secondsSince(startNanos))
+                    .eachAtMost(Failover.START_SECONDS);
             cluster.awaitHealthy();
-            Set<String> ids = grow(cluster, client, volumes);
-            Await.until("a write succeeds", Await.MAX_TIMEOUT, () -> curl.write(cluster.master(0)));
-            Results results = new Results(new ArrayList<>(), new ArrayList<>());
-            for (int restart = 1; restart <= restarts; restart++) {
-                System.out.println("restart " + restart + " of " + restarts);
-                cluster.killAll();
-                machineSpeed.measure();
-                long startNanos = ticker.nanos();
-                cluster.startAll();
-                cluster.awaitOpen(0);
-                cluster.await("a file is stored", ticker, () -> curl.write(cluster.master(0)));
-                results.writeMillis.add(ticker.since(startNanos).toMillis());
-                awaitFound(cluster, ids);
-                results.foundMillis.add(ticker.since(startNanos).toMillis());
-                cluster.awaitHealthy();
-            }
-            return results;
         }
     }
 
-    private static Set<String> grow(Cluster cluster, TextClient client, int volumes) throws Exception {
-        String master = cluster.master(cluster.awaitLeader());
+    private static Set<String> grow(Cluster cluster, int volumes) throws Exception {
+        int leader = cluster.awaitLeader();
         Set<String> ids = new HashSet<>();
         for (int attempt = 0; ids.size() < volumes; attempt++) {
             if (attempt > volumes / BATCH * 2 + 2)
                 throw new IllegalStateException("the cluster has only " + ids.size() + " volumes");
             int count = Math.min(BATCH, volumes - ids.size());
-            client.text(master + "/vol/grow?count=" + count + "&collection=c" + attempt);
-            Matcher found = VOLUME.matcher(client.text(master + "/vol/status"));
+            cluster.get(leader, "/vol/grow?count=" + count + "&collection=c" + attempt);
+            Matcher found = VOLUME.matcher(cluster.get(leader, "/vol/status"));
             while (found.find()) ids.add(found.group(1));
             System.out.println(ids.size() + " volumes");
         }
@@ -88,8 +72,7 @@ final class ManyVolumes {
                 LookupVolumeRequest.newBuilder().addAllVolumeOrFileIds(ids).build();
         try (RpcRuntime runtime = RpcRuntime.start(1, Executors.newVirtualThreadPerTaskExecutor());
                 RpcChannels channels = new RpcChannels(runtime)) {
-            for (int i = 0; i < Cluster.SERVERS; i++) {
-                ServerAddress master = ServerAddress.parse(cluster.master(i));
+            for (ServerAddress master : cluster.masters()) {
                 Await.until(master + " finds all volumes", Await.MAX_TIMEOUT, () -> {
                     List<VolumeIdLocation> found = SeaweedGrpc.newBlockingStub(channels.to(master))
                             .withDeadlineAfter(1, TimeUnit.SECONDS)

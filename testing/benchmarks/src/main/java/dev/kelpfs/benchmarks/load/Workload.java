@@ -50,11 +50,6 @@ public record Workload(
         return body.clone();
     }
 
-    /** Returns the start of the request line, up to the request target. */
-    String head() {
-        return method + " ";
-    }
-
     /** Returns everything between the request target and the body: the HTTP version, the headers and the blank line. */
     String tail() {
         StringBuilder tail = new StringBuilder(" HTTP/1.1\r\nHost: ")

@@ -1,8 +1,7 @@
 /**
  * Closed-loop HTTP load over keep-alive connections: each connection sends its next request once the previous response
  * is complete. A {@link dev.kelpfs.benchmarks.load.Workload} defines the requests and a
- * {@link dev.kelpfs.benchmarks.load.LoadGenerator} sends them, using {@code wrk} if it is installed and the built-in
- * generator otherwise.
+ * {@link dev.kelpfs.benchmarks.load.WrkLoad} sends them.
  */
 @NullMarked
 package dev.kelpfs.benchmarks.load;

@@ -1,7 +1,9 @@
 package dev.kelpfs.benchmarks.runner;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.DoubleStream;
 
 /** A row of the results table: one value per round, and the target for their median. Not thread-safe. */
 public final class Figure {
@@ -11,6 +13,7 @@ public final class Figure {
     private final Unit unit;
     private double min = Double.NEGATIVE_INFINITY;
     private double max = Double.POSITIVE_INFINITY;
+    private double maxOfEach = Double.POSITIVE_INFINITY;
     private long failures;
 
     Figure(Run run, String name, Unit unit) {
@@ -42,6 +45,12 @@ public final class Figure {
         max = target;
     }
 
+    /** Marks the row as missed if any value is higher. */
+    public Figure eachAtMost(double target) {
+        maxOfEach = target;
+        return this;
+    }
+
     /** Counts failed requests, which fail the benchmark. */
     public Figure addFailures(long count) {
         failures += count;
@@ -57,7 +66,7 @@ public final class Figure {
     }
 
     double median() {
-        return Medians.of(values, Double::doubleValue);
+        return median(values.stream().mapToDouble(Double::doubleValue));
     }
 
     String format(double value) {
@@ -65,11 +74,18 @@ public final class Figure {
     }
 
     String target() {
-        return Double.isFinite(min) ? ">= " + format(min) : Double.isFinite(max) ? "<= " + format(max) : "";
+        String median = Double.isFinite(min) ? ">= " + format(min) : Double.isFinite(max) ? "<= " + format(max) : "";
+        return Double.isFinite(maxOfEach) ? (median + " max " + format(maxOfEach)).strip() : median;
     }
 
     String verdict() {
         if (failures > 0) return failures + " FAILED";
-        return median() < min || median() > max ? "MISSED" : "";
+        return median() < min || median() > max || Collections.max(values) > maxOfEach ? "MISSED" : "";
+    }
+
+    static double median(DoubleStream values) {
+        double[] sorted = values.sorted().toArray();
+        int middle = sorted.length / 2;
+        return sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
     }
 }

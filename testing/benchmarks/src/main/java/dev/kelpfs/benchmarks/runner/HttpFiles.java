@@ -18,13 +18,19 @@ import tools.jackson.databind.json.JsonMapper;
 /** Plain HTTP requests that prepare and check the data of a benchmark. Thread-safe. */
 public final class HttpFiles implements AutoCloseable {
     public static final String BINARY = "application/octet-stream";
-    private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(TIMEOUT)
-            .build();
+    private final Duration timeout;
+    private final HttpClient http;
+
+    /** Creates a client whose requests fail after the timeout. */
+    public HttpFiles(Duration timeout) {
+        this.timeout = timeout;
+        this.http = HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(timeout)
+                .build();
+    }
 
     /** Assigns consecutive ids, and returns their paths. {@code parameters} is empty or starts with an ampersand. */
     public List<String> assign(InetSocketAddress master, int count, String parameters)
@@ -66,7 +72,7 @@ public final class HttpFiles implements AutoCloseable {
             throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(server) + target);
         HttpResponse<byte[]> response =
-                http.send(request.uri(uri).timeout(TIMEOUT).build(), HttpResponse.BodyHandlers.ofByteArray());
+                http.send(request.uri(uri).timeout(timeout).build(), HttpResponse.BodyHandlers.ofByteArray());
         if (response.statusCode() / 100 == 2) return response.body();
         throw new IOException(uri + " returned " + response.statusCode() + " " + new String(response.body(), UTF_8));
     }

@@ -48,7 +48,7 @@ public final class Run {
     }
 
     /** Adds a value to the figure with this name. Values from before the first measured round are discarded. */
-    public Figure record(String name, Unit unit, double value) {
+    public synchronized Figure record(String name, Unit unit, double value) {
         Figure figure = figures.computeIfAbsent(name, _ -> new Figure(this, name, unit));
         figure.values.add(value);
         System.out.println("  " + name + ": " + unit.format(value));
@@ -79,7 +79,12 @@ public final class Run {
     public static double seconds(Step work) throws Exception {
         long start = Ticker.system().nanos();
         work.run();
-        return Ticker.system().since(start).toNanos() / 1e9;
+        return secondsSince(start);
+    }
+
+    /** Returns the seconds since a reading of the system ticker. */
+    public static double secondsSince(long startNanos) {
+        return Ticker.system().since(startNanos).toNanos() / 1e9;
     }
 
     /** Calls {@code work} with each number below {@code count}, on 32 threads. */
@@ -94,7 +99,7 @@ public final class Run {
         }
     }
 
-    /** One of many similar MEBIBYTES of work. */
+    /** One of many similar pieces of work. */
     @FunctionalInterface
     public interface NumberedStep {
         void run(int number) throws Exception;

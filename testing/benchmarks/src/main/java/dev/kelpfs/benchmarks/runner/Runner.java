@@ -23,7 +23,7 @@ public final class Runner {
 
     /** Reads the options that all scenarios have. */
     public Runner(Options options, int defaultRounds, int defaultWarmUps) {
-        rounds = options.number("rounds", defaultRounds, 1, 99);
+        rounds = options.number("rounds", defaultRounds, 0, 1_000);
         warmUps = options.number("warmups", defaultWarmUps, 0, 99);
         parent = options.path("dir").orElse(Path.of(System.getProperty("java.io.tmpdir")));
         baseline = options.path("against");
@@ -40,14 +40,17 @@ public final class Runner {
             List<Run> runs = new ArrayList<>(List.of(new Run(root)));
             if (baseline.isPresent()) runs.add(new Run(root.own(new Workspace(baseline.get(), parent))));
             for (Run run : runs) scenario.prepare(run);
-            for (int round = 1 - warmUps; round <= rounds; round++) {
+            for (int round = 1 - warmUps;
+                    round <= rounds && !runs.getFirst().steps.isEmpty();
+                    round++) {
                 System.out.println(round < 1 ? "warming up" : "round " + round + " of " + rounds);
-                if (round == 1) runs.forEach(Run::discardValues);
+
                 for (int step = 0; step < runs.getFirst().steps.size(); step++) {
                     // Alternate the order, so that neither checkout always inherits the other's background work.
                     for (Run run : round % 2 == 0 ? runs : runs.reversed())
                         run.steps.get(step).run();
                 }
+                if (round < 1) runs.forEach(Run::discardValues);
             }
             for (Run run : runs) {
                 for (Run.Step step : run.lastSteps) step.run();
@@ -87,8 +90,8 @@ public final class Runner {
         MarkdownTable table = new MarkdownTable("", "candidate", "baseline", "ratio", "", "baseline");
         for (Figure ours : candidate.figures()) {
             Figure theirs = baseline.figure(ours.name());
-            List<Integer> pairs = IntStream.range(0, ours.values.size()).boxed().toList();
-            double ratio = Medians.of(pairs, i -> ours.values.get(i) / theirs.values.get(i));
+            double ratio = Figure.median(
+                    IntStream.range(0, ours.values.size()).mapToDouble(i -> ours.values.get(i) / theirs.values.get(i)));
             table.row(
                     ours.name(),
                     ours.format(ours.median()),

@@ -28,7 +28,7 @@ public final class Workspace implements Closeable {
         this.weed = weed;
         this.directory = Files.createTempDirectory(parent, "kelp-bench-");
         own(() -> RealDisk.create().deleteTree(directory));
-        this.http = own(new HttpFiles());
+        this.http = own(new HttpFiles(Duration.ofSeconds(60)));
     }
 
     /** Creates an empty workspace for the same checkout, which the caller closes. */

@@ -1,5 +1,6 @@
 package dev.kelpfs.benchmarks.scenarios;
 
+import dev.kelpfs.benchmarks.failover.Failover;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Runner;
 import dev.kelpfs.benchmarks.runner.Scenario;
@@ -26,6 +27,7 @@ public final class Bench {
             new Entry("filer", "small files by path vs. by id", 5, 1, FilerPaths::new),
             new Entry("s3", "objects vs. files by id and vs. MinIO", 5, 1, S3Objects::new),
             new Entry("mount", "applications on a FUSE mount, WebDAV and SFTP", 3, 1, MountedFiler::new),
+            new Entry("failover", "cluster startup, and the outage after a server fails", 30, 0, Failover::new),
             Entry.inProcess("storage", "opening a large volume, and group commit", 5, 1, StorageScenario::new),
             Entry.inProcess(
                     "ec", "erasure coding vs. memory and disk throughput", 5, 2, _ -> new ErasureCodingScenario()));
@@ -94,7 +96,6 @@ public final class Bench {
     private static String usage() {
         StringBuilder text = new StringBuilder("""
                 usage: bench jmh [JMH arguments]
-                       bench failover [-help]
                        bench [scenario] [-rounds=N] [-warmups=N] [-dir=<parent of data directories>]
                              [-against=<launcher of another built checkout>] [options of the scenario]
 

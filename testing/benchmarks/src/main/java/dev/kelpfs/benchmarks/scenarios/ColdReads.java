@@ -50,7 +50,7 @@ final class ColdReads implements Scenario {
                             Workspace.STARTUP_TIMEOUT, () -> workspace.http().get(server.address(), ids.getFirst()));
                     for (int pass = 0; pass < warmUpPasses; pass++) {
                         PageCache.drop(data, ".dat");
-                        loads.send(run, Workload.get(server.address(), warming));
+                        loads.send(Workload.get(server.address(), warming));
                     }
                     PageCache.drop(data, ".dat");
                     Workload once = Workload.getInOrder(server.address(), measured);

@@ -85,7 +85,7 @@ final class FilerPaths implements Scenario {
             return Workload.write(server.address(), "PUT", targets.write("fresh", fresh), HttpFiles.BINARY, content);
         };
         // A write by path runs so much code that the JIT compiler needs about a minute.
-        for (int pass = 0; pass < warmUpPasses; pass++) loads.send(run, writes.call());
+        for (int pass = 0; pass < warmUpPasses; pass++) loads.send(writes.call());
         run.eachRound(() -> loads.reads(run, "GET " + label, server, stored)
                 .relativeTo(GET_BY_ID)
                 .atLeast(minGet));

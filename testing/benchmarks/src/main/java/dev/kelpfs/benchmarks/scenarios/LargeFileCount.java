@@ -78,10 +78,10 @@ final class LargeFileCount implements Scenario {
                     .toList();
             Path targets = new TargetFiles(workspace).write("live", live);
             Workload reads = Workload.get(volume.address(), targets);
-            for (int i = 0; i < WARM_UP_PASSES; i++) loads.send(run, reads);
+            for (int i = 0; i < WARM_UP_PASSES; i++) loads.send(reads);
             PageCache.drop(files.directory(), ".dat");
             loads.measure(run, label + "reads from disk", Workload.getInOrder(volume.address(), targets), volume);
-            loads.send(run, reads);
+            loads.send(reads);
             loads.measure(run, label + "reads from the page cache", reads, volume);
             steady(
                     run,

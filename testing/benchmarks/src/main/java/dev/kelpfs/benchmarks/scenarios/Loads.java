@@ -1,7 +1,5 @@
 package dev.kelpfs.benchmarks.scenarios;
 
-import dev.kelpfs.benchmarks.load.BuiltInLoad;
-import dev.kelpfs.benchmarks.load.LoadGenerator;
 import dev.kelpfs.benchmarks.load.LoadResult;
 import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.load.WrkLoad;
@@ -11,11 +9,9 @@ import dev.kelpfs.benchmarks.runner.HttpFiles;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.benchmarks.runner.Unit;
-import dev.kelpfs.core.Ticker;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 
 /** Sends small requests at full speed, and records their rate, CPU time and latency. */
 final class Loads {
@@ -24,12 +20,10 @@ final class Loads {
 
     private final Duration duration;
     private final int connections;
-    private final boolean prefersWrk;
 
     Loads(Options options) {
         duration = Duration.ofSeconds(options.number("seconds", 4, 1, 600));
         connections = options.number("connections", 64, 1, 5_000);
-        prefersWrk = options.choice("load", "wrk", "own").equals("wrk");
     }
 
     Duration duration() {
@@ -42,12 +36,8 @@ final class Loads {
     }
 
     /** Runs a workload without recording it. */
-    LoadResult send(Run run, Workload workload) throws IOException, InterruptedException {
-        Optional<WrkLoad> wrk = prefersWrk ? WrkLoad.find(run.workspace().directory()) : Optional.empty();
-        LoadGenerator generator = wrk.isPresent() ? wrk.get() : new BuiltInLoad(Ticker.system());
-        System.out.println(
-                "  " + workload.method() + " by " + generator.describe() + ", " + connections + " connections");
-        return generator.run(workload, connections, duration);
+    LoadResult send(Workload workload) throws IOException, InterruptedException {
+        return WrkLoad.run(workload, connections, duration);
     }
 
     /** Measures reads of random lines of {@code targets}, and returns the rate. */
@@ -67,7 +57,7 @@ final class Loads {
         BackedMemory.preTouch(2L * freshTargets() * workload.body().length);
         double cpuSeconds = 0;
         for (Endpoint server : servers) cpuSeconds -= server.cpuSeconds();
-        LoadResult result = send(run, workload);
+        LoadResult result = send(workload);
         for (Endpoint server : servers) cpuSeconds += server.cpuSeconds();
         Figure rate = run.record(name, Unit.PER_SECOND, result.perSecond()).addFailures(result.failures());
         if (servers.length > 0)

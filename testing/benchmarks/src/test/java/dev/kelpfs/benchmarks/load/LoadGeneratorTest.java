@@ -2,24 +2,19 @@ package dev.kelpfs.benchmarks.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectories;
 import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.testkit.process.ClientPrograms;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -28,43 +23,22 @@ class LoadGeneratorTest {
     private static final InetSocketAddress ANY = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
     @Test
-    void builtInGeneratorGetsResponses(TestDirectory directory) throws Exception {
-        shortLoad(new BuiltInLoad(Ticker.system()), directory, Duration.ofMillis(200));
-    }
-
-    @Test
-    void wrkGetsResponsesIfInstalled(TestDirectory directory) throws Exception {
-        Optional<WrkLoad> wrk = WrkLoad.find(directory.path());
-        assumeThat(wrk).as("wrk is not installed: apt-get install wrk").isPresent();
-        shortLoad(wrk.orElseThrow(), directory, Duration.ofSeconds(1));
+    void getsResponses(TestDirectory directory) throws Exception {
+        ClientPrograms.requireInstalled("wrk");
+        shortLoad(directory, Duration.ofSeconds(1));
     }
 
     @Test
     void unreachableServerFailsInsteadOfReportingZero(TestDirectory directory) throws Exception {
+        ClientPrograms.requireInstalled("wrk");
         InetSocketAddress gone;
         try (BaselineServer server = BaselineServer.start(ANY, 1)) {
             gone = server.address();
         }
         Workload workload = Workload.get(gone, targets(directory));
-        assertThatThrownBy(() -> new BuiltInLoad(Ticker.system()).run(workload, 2, Duration.ofMillis(50)))
+        assertThatThrownBy(() -> WrkLoad.run(workload, 2, Duration.ofMillis(50)))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("load run against");
-    }
-
-    @Test
-    void usesAllSequentialTargetsBeforeRepeating(TestDirectory directory) throws Exception {
-        Path file = Files.write(directory.resolve("many"), List.of("/1", "/2", "/3", "/4", "/5"));
-        Workload workload = new Workload(ANY, "POST", file, Workload.Order.SEQUENTIAL, List.of(), new byte[] {1});
-        Targets targets = Targets.read(workload);
-        Set<String> seen = new TreeSet<>();
-        for (int thread = 0; thread < 2; thread++) {
-            Supplier<byte[]> own = targets.of(thread, 2);
-            int share = thread == 0 ? 2 : 3;
-            for (int i = 0; i < share; i++)
-                assertThat(seen.add(Arrays.toString(own.get()))).isTrue();
-            assertThat(seen.add(Arrays.toString(own.get()))).as("second pass").isFalse();
-        }
-        assertThat(seen).hasSize(5);
+                .hasMessageContaining("wrk exited with code");
     }
 
     @Test
@@ -77,8 +51,7 @@ class LoadGeneratorTest {
                 .hasMessageContaining("unable to connect");
     }
 
-    private static void shortLoad(LoadGenerator generator, TestDirectory directory, Duration duration)
-            throws Exception {
+    private static void shortLoad(TestDirectory directory, Duration duration) throws Exception {
         try (BaselineServer server = BaselineServer.start(ANY, 1)) {
             for (Workload workload : List.of(
                     Workload.get(server.address(), targets(directory)),
@@ -92,9 +65,9 @@ class LoadGeneratorTest {
                 LoadResult result = Await.value(
                         "a load run with responses",
                         Await.MAX_TIMEOUT,
-                        () -> Optional.of(generator.run(workload, 5, duration))
+                        () -> Optional.of(WrkLoad.run(workload, 5, duration))
                                 .filter(load -> load.requests() >= 5 || load.failures() > 0));
-                assertThat(result.failures()).as(generator.describe()).isZero();
+                assertThat(result.failures()).isZero();
                 assertThat(result.p99Nanos())
                         .isGreaterThanOrEqualTo(result.p50Nanos())
                         .isPositive();
