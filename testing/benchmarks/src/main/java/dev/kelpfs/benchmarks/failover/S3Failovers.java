@@ -86,7 +86,7 @@ final class S3Failovers {
             restartStopped();
         }
         Thread.sleep(Cluster.SETTLE_TIME);
-        run.record(Deployment.S3.label + ", writes during a rolling restart", Unit.COUNT, sent.get())
+        run.record(Deployment.S3.label + ", writes during a rolling restart", Unit.COUNT, (double) sent.get())
                 .addFailures(failed.get());
     }
 

@@ -60,7 +60,7 @@ public final class TcpProxy implements AutoCloseable {
         return proxy;
     }
 
-    /** Returns the address to which {@link #sender()} connects. */
+    /** Returns the address to which the sender connects. */
     public InetSocketAddress address() {
         return listen;
     }
