@@ -1,7 +1,6 @@
 package dev.kelpfs.core;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -45,13 +44,7 @@ public final class ByteRate {
     /** Wraps a stream so that reads are throttled to this rate. */
     public InputStream limit(InputStream content) {
         if (bytesPerSecond == 0) return content;
-        return new FilterInputStream(content) {
-            @Override
-            public int read() throws IOException {
-                int next = super.read();
-                if (next >= 0) count(1);
-                return next;
-            }
+        return new BulkFilterStream(content) {
 
             @Override
             public int read(byte[] into, int offset, int length) throws IOException {
@@ -66,8 +59,7 @@ public final class ByteRate {
         try {
             acquire(bytes);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the rate limiter");
+            throw Interrupts.asIoException("interrupted while waiting for the rate limiter");
         }
     }
 }

@@ -1,7 +1,6 @@
 package dev.kelpfs.core;
 
 import dev.kelpfs.core.ChunkManifest.Chunk;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -58,18 +57,11 @@ public final class ManifestReader {
     }
 
     /** A size-limited stream that rejects an oversized manifest without reading all of it. */
-    private static final class BoundedStream extends FilterInputStream {
+    private static final class BoundedStream extends BulkFilterStream {
         private int bytes;
 
         BoundedStream(InputStream json) {
             super(json);
-        }
-
-        @Override
-        public int read() throws IOException {
-            int next = in.read();
-            if (next >= 0) count(1);
-            return next;
         }
 
         @Override

@@ -2,6 +2,7 @@ package dev.kelpfs.core;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -135,5 +136,14 @@ public record ServerAddress(String host, int httpPort, int grpcPort) {
     private static void checkPort(int port, String what) {
         if (port < 1 || port > MAX_PORT)
             throw new IllegalArgumentException(what + " must be between 1 and 65535, got " + port);
+    }
+
+    /** Like {@link #parse(String)}, but returns empty for an invalid address, such as one that a peer reported. */
+    public static Optional<ServerAddress> tryParse(String text) {
+        try {
+            return Optional.of(parse(text));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 }

@@ -1,10 +1,12 @@
 package dev.kelpfs.flags;
 
+import dev.kelpfs.core.config.CommaList;
 import dev.kelpfs.core.config.DurationText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** The value and origin of every flag in a table. Immutable. */
@@ -148,5 +150,36 @@ public final class FlagValues {
             throw new IllegalArgumentException("-" + name + " is a " + flag.type() + ", not a " + type);
         Value value = explicitValues.get(name);
         return value == null ? flag.defaultText() : value.text();
+    }
+
+    /** Returns the items of a text flag that holds a comma-separated list. */
+    public List<String> list(String name) {
+        return CommaList.split(text(name));
+    }
+
+    /**
+     * Converts a text flag with a parser that throws {@link IllegalArgumentException} for invalid text.
+     *
+     * @param failure creates the caller's exception from a message that names the flag
+     */
+    public <T, E extends Exception> T parse(String name, Function<String, T> parser, Function<String, E> failure)
+            throws E {
+        String text = text(name);
+        try {
+            return parser.apply(text);
+        } catch (IllegalArgumentException e) {
+            throw failure.apply("-" + name + ": " + e.getMessage());
+        }
+    }
+
+    /**
+     * Returns an integer flag that must be between {@code min} and {@code max}, inclusive.
+     *
+     * @param failure creates the caller's exception from a message that names the flag
+     */
+    public <E extends Exception> long integer(String name, long min, long max, Function<String, E> failure) throws E {
+        long value = integer(name);
+        if (value >= min && value <= max) return value;
+        throw failure.apply("-" + name + " must be between " + min + " and " + max + ", got " + value);
     }
 }

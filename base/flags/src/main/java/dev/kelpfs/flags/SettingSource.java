@@ -1,12 +1,12 @@
 package dev.kelpfs.flags;
 
+import dev.kelpfs.core.config.CommaList;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.DurationText;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.config.TextFileReader;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,15 +68,7 @@ public record SettingSource(
 
     /** Returns the items of a comma-separated flag. */
     public List<String> items(String flag) {
-        return split(text(flag));
-    }
-
-    /** Splits a comma-separated list, strips the items and drops the empty ones. */
-    public static List<String> split(String list) {
-        return Arrays.stream(list.split(","))
-                .map(String::strip)
-                .filter(item -> !item.isEmpty())
-                .toList();
+        return CommaList.split(text(flag));
     }
 
     public double decimal(String flag) {

@@ -1,21 +1,15 @@
 package dev.kelpfs.http;
 
+import dev.kelpfs.core.BulkInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /** An input stream over a request body as it arrives. */
-public final class BodyInputStream extends InputStream {
+public final class BodyInputStream extends BulkInputStream {
     private final BodyReader body;
 
     public BodyInputStream(BodyReader body) {
         this.body = body;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

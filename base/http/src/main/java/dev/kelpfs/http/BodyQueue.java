@@ -1,9 +1,9 @@
 package dev.kelpfs.http;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.Interrupts;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -169,8 +169,7 @@ public final class BodyQueue implements BodyReader {
             try {
                 changed.await();
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while waiting for a body");
+                throw Interrupts.asIoException("interrupted while waiting for a body");
             }
         }
     }

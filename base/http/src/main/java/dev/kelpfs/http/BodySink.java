@@ -1,7 +1,9 @@
 package dev.kelpfs.http;
 
 import io.netty.buffer.ByteBuf;
+import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /**
@@ -49,5 +51,21 @@ public interface BodySink {
          * after that, the connection is closed so that the client detects the truncation.
          */
         void writeTo(BodySink sink) throws IOException, InterruptedException;
+    }
+
+    /**
+     * Writes the next {@code count} bytes of a stream.
+     *
+     * @param source names the stream in the error message
+     * @throws EOFException if the stream ends earlier
+     */
+    default void copy(InputStream in, long count, String source) throws IOException, InterruptedException {
+        byte[] buffer = new byte[(int) Math.min(count, pieceBytes())];
+        for (long remaining = count; remaining > 0; ) {
+            int bytesRead = in.readNBytes(buffer, 0, (int) Math.min(remaining, buffer.length));
+            if (bytesRead == 0) throw new EOFException(source + " is truncated: " + remaining + " bytes missing");
+            write(ByteBuffer.wrap(buffer, 0, bytesRead));
+            remaining -= bytesRead;
+        }
     }
 }

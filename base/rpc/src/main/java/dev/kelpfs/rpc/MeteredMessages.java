@@ -1,6 +1,7 @@
 package dev.kelpfs.rpc;
 
 import com.google.protobuf.Message;
+import dev.kelpfs.core.BulkFilterStream;
 import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.Marshaller;
@@ -8,7 +9,6 @@ import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServiceDescriptor;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ final class MeteredMessages {
     }
 
     /** An input stream that passes message bytes through the heap size estimator on their way to the parser. */
-    private static class MeteredStream extends FilterInputStream {
+    private static class MeteredStream extends BulkFilterStream {
         private final ReceivedMessages call;
         private final HeapSizeEstimator estimator;
 
@@ -94,12 +94,6 @@ final class MeteredMessages {
             super(message);
             this.call = call;
             this.estimator = estimator;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
 
 /**
@@ -54,89 +55,63 @@ public record RpcServerOptions(
 
     /** Returns a copy with the given methods running on the event loop. */
     public RpcServerOptions withNonBlocking(Set<String> methods) {
-        return new RpcServerOptions(
-                addresses,
-                additionalAddresses,
-                methods,
-                heavyMethods,
-                tls,
-                interceptor,
-                maxMessageBytes,
-                maxConnections);
+        return with(draft -> draft.nonBlockingMethods = methods);
     }
 
     /** Returns a copy with the given methods marked as CPU-bound. */
     public RpcServerOptions withHeavy(Set<String> methods) {
-        return new RpcServerOptions(
-                addresses,
-                additionalAddresses,
-                nonBlockingMethods,
-                methods,
-                tls,
-                interceptor,
-                maxMessageBytes,
-                maxConnections);
+        return with(draft -> draft.heavyMethods = methods);
     }
 
     public RpcServerOptions withAdditionalAddresses(List<InetSocketAddress> changed) {
-        return new RpcServerOptions(
-                addresses,
-                changed,
-                nonBlockingMethods,
-                heavyMethods,
-                tls,
-                interceptor,
-                maxMessageBytes,
-                maxConnections);
+        return with(draft -> draft.additionalAddresses = changed);
     }
 
     public RpcServerOptions withTls(Optional<Tls> changed) {
-        return new RpcServerOptions(
-                addresses,
-                additionalAddresses,
-                nonBlockingMethods,
-                heavyMethods,
-                changed,
-                interceptor,
-                maxMessageBytes,
-                maxConnections);
+        return with(draft -> draft.tls = changed);
     }
 
     /** Returns a copy with an interceptor that sees every call before its handler does. */
     public RpcServerOptions withInterceptor(ServerInterceptor first) {
-        return new RpcServerOptions(
-                addresses,
-                additionalAddresses,
-                nonBlockingMethods,
-                heavyMethods,
-                tls,
-                Optional.of(first),
-                maxMessageBytes,
-                maxConnections);
+        return with(draft -> draft.interceptor = Optional.of(first));
     }
 
     /** Returns a copy with per-method message size limits. */
     public RpcServerOptions withMaxMessageBytes(ToIntFunction<String> changed) {
-        return new RpcServerOptions(
-                addresses,
-                additionalAddresses,
-                nonBlockingMethods,
-                heavyMethods,
-                tls,
-                interceptor,
-                changed,
-                maxConnections);
+        return with(draft -> draft.maxMessageBytes = changed);
     }
 
     RpcServerOptions withMaxConnections(int changed) {
-        return new RpcServerOptions(
-                addresses,
-                additionalAddresses,
-                nonBlockingMethods,
-                heavyMethods,
-                tls,
-                interceptor,
-                maxMessageBytes,
-                changed);
+        return with(draft -> draft.maxConnections = changed);
+    }
+
+    private RpcServerOptions with(Consumer<Draft> change) {
+        Draft draft = new Draft();
+        change.accept(draft);
+        return draft.build();
+    }
+
+    /** A modifiable copy of these options. */
+    private final class Draft {
+        List<InetSocketAddress> addresses = addresses();
+        List<InetSocketAddress> additionalAddresses = additionalAddresses();
+        Set<String> nonBlockingMethods = nonBlockingMethods();
+        Set<String> heavyMethods = heavyMethods();
+        Optional<Tls> tls = tls();
+        Optional<ServerInterceptor> interceptor = interceptor();
+        ToIntFunction<String> maxMessageBytes = maxMessageBytes();
+        int maxConnections = maxConnections();
+
+        RpcServerOptions build() {
+            return new RpcServerOptions(
+                    addresses,
+                    additionalAddresses,
+                    nonBlockingMethods,
+                    heavyMethods,
+                    tls,
+                    interceptor,
+                    maxMessageBytes,
+                    maxConnections);
+        }
     }
 }

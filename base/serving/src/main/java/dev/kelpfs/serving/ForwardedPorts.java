@@ -1,5 +1,6 @@
 package dev.kelpfs.serving;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.ListenAddresses;
 import dev.kelpfs.http.WhiteList;
@@ -176,10 +177,6 @@ public final class ForwardedPorts implements AutoCloseable {
         open.keySet().forEach(ForwardedPorts::close);
         // A port is only released once the thread blocked in accept has returned.
         accepting.forEach(Thread::interrupt);
-        try {
-            for (Thread thread : accepting) thread.join(LINGER);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        for (Thread thread : accepting) Interrupts.join(thread, LINGER);
     }
 }

@@ -1,6 +1,7 @@
 package dev.kelpfs.client;
 
 import dev.kelpfs.client.VolumeServerClient.Response;
+import dev.kelpfs.core.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -94,7 +95,7 @@ final class BlockingReads {
      * A body stream that detects truncation, which {@link HttpURLConnection} treats as a normal EOF. The socket's read
      * timeout is still the response timeout, so timed-out reads are retried until the idle timeout has elapsed.
      */
-    static final class Body extends InputStream {
+    static final class Body extends BulkInputStream {
         private final InputStream in;
         private final Duration socketTimeout;
         private final Duration idleTimeout;
@@ -110,12 +111,6 @@ final class BlockingReads {
             this.remaining = length;
             this.socketTimeout = socketTimeout;
             this.idleTimeout = idleTimeout;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

@@ -1,6 +1,6 @@
 package dev.kelpfs.client;
 
-import java.io.FilterInputStream;
+import dev.kelpfs.core.BulkFilterStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
@@ -43,18 +43,12 @@ record LocalFile(Path path, long bytes, Instant modified) implements Content.Rep
     }
 
     /** Limits a stream to a number of bytes. */
-    private static final class LimitedStream extends FilterInputStream {
+    private static final class LimitedStream extends BulkFilterStream {
         private long remaining;
 
         LimitedStream(InputStream in, long bytes) {
             super(in);
             this.remaining = bytes;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

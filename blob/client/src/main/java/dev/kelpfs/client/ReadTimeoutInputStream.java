@@ -1,6 +1,7 @@
 package dev.kelpfs.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse.BodySubscriber;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A response body stream with a read timeout: a read fails if no data arrives for the given time. Memory is bounded,
  * because only a few batches of buffers are requested at a time. Must be read and closed by a single thread.
  */
-final class ReadTimeoutInputStream extends InputStream implements BodySubscriber<InputStream> {
+final class ReadTimeoutInputStream extends BulkInputStream implements BodySubscriber<InputStream> {
     private static final List<ByteBuffer> END = List.of();
     /**
      * Number of 16 KiB batches to prefetch. Without prefetching, the network and the reader would constantly wait for
@@ -82,13 +83,6 @@ final class ReadTimeoutInputStream extends InputStream implements BodySubscriber
     @Override
     public void onComplete() {
         arrived.add(END);
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        int count = read(one, 0, 1);
-        return count < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.kelpfs.client;
 
 import dev.kelpfs.client.VolumeServerClient.Response;
+import dev.kelpfs.core.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A server that detects corruption while sending a whole file aborts the transfer, so the bytes already returned may
  * be corrupt. Whole-file reads therefore restart from the beginning and verify those bytes against the new stream.
  */
-final class ResumableInputStream extends InputStream {
+final class ResumableInputStream extends BulkInputStream {
     private static final int MAX_RESUMPTIONS = 5;
     private static final int PIECE_BYTES = 64 << 10;
 
@@ -52,13 +53,6 @@ final class ResumableInputStream extends InputStream {
         this.checksum = isEntireFile ? new CRC32C() : null;
         this.etag = etag;
         this.reopen = reopen;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        int count = read(one, 0, 1);
-        return count < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

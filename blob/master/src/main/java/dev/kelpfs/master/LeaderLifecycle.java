@@ -3,6 +3,7 @@ package dev.kelpfs.master;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.StateLog;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import java.io.IOException;
 import java.time.Duration;
@@ -179,11 +180,6 @@ final class LeaderLifecycle implements AutoCloseable {
 
     @Override
     public void close() {
-        worker.interrupt();
-        try {
-            worker.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.stop(worker);
     }
 }

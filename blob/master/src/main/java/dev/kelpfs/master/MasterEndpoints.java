@@ -7,6 +7,7 @@ import dev.kelpfs.consensus.membership.MasterQuorum;
 import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.StartupQuietPeriod;
 import dev.kelpfs.consensus.state.StateLog;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.Exchange;
@@ -185,8 +186,7 @@ final class MasterEndpoints {
         try {
             lifecycle.awaitFirstCheck();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the master was becoming leader");
+            throw Interrupts.asIoException("interrupted while the master was becoming leader");
         }
     }
 

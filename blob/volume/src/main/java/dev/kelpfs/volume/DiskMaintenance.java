@@ -1,5 +1,6 @@
 package dev.kelpfs.volume;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.storage.Store;
@@ -83,11 +84,7 @@ final class DiskMaintenance implements AutoCloseable {
     public void close() {
         task.close();
         syncs.close();
-        try {
-            if (vacuumThread.isPresent()) vacuumThread.get().join(STOP_TIMEOUT);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        if (vacuumThread.isPresent()) Interrupts.join(vacuumThread.get(), STOP_TIMEOUT);
     }
 
     private void check() {

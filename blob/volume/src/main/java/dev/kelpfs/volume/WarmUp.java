@@ -2,6 +2,7 @@ package dev.kelpfs.volume;
 
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.DiskType;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeId;
@@ -143,10 +144,6 @@ final class WarmUp implements AutoCloseable {
         synchronized (this) {
             running = thread;
         }
-        try {
-            if (running != null) running.join(CLOSE_TIMEOUT);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        if (running != null) Interrupts.join(running, CLOSE_TIMEOUT);
     }
 }

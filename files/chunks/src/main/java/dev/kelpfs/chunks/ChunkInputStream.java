@@ -1,6 +1,7 @@
 package dev.kelpfs.chunks;
 
 import dev.kelpfs.chunks.VisibleChunks.Extent;
+import dev.kelpfs.core.BulkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads a byte range of a file from the visible extents of its chunks, prefetching upcoming chunks. Not thread-safe.
  */
-final class ChunkInputStream extends InputStream {
+final class ChunkInputStream extends BulkInputStream {
     /**
      * Maximum number of prefetched chunks. Only small chunks reach this limit; for large chunks, prefetching one is
      * enough.
@@ -59,12 +60,6 @@ final class ChunkInputStream extends InputStream {
         this.position = start;
         this.end = end;
         this.reading = reading;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

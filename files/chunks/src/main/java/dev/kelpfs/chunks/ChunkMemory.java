@@ -1,5 +1,6 @@
 package dev.kelpfs.chunks;
 
+import dev.kelpfs.core.Interrupts;
 import java.io.InterruptedIOException;
 import java.util.concurrent.Semaphore;
 
@@ -61,8 +62,7 @@ public final class ChunkMemory {
             free.acquire(requestedUnits);
             return new Reservation(requestedUnits);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for memory");
+            throw Interrupts.asIoException("interrupted while waiting for memory");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.kelpfs.chunks;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
@@ -99,8 +100,7 @@ final class ChunkUpload {
         try {
             permits.acquire();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("upload interrupted");
+            throw Interrupts.asIoException("upload interrupted");
         }
     }
 

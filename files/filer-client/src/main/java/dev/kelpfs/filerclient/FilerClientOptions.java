@@ -6,6 +6,7 @@ import dev.kelpfs.core.tls.ClientTls;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Filer client options. Immutable; each {@code with} method returns a modified copy.
@@ -71,33 +72,11 @@ public record FilerClientOptions(
     }
 
     public FilerClientOptions withRetryTimeout(Duration limit) {
-        return new FilerClientOptions(
-                filers,
-                limit,
-                requestTimeout,
-                chunkMemoryBytes,
-                ticker,
-                clock,
-                tls,
-                access,
-                chunkBytes,
-                encryptsData,
-                sharesRetryTimeout);
+        return with(draft -> draft.retryTimeout = limit);
     }
 
     public FilerClientOptions withRequestTimeout(Duration limit) {
-        return new FilerClientOptions(
-                filers,
-                retryTimeout,
-                limit,
-                chunkMemoryBytes,
-                ticker,
-                clock,
-                tls,
-                access,
-                chunkBytes,
-                encryptsData,
-                sharesRetryTimeout);
+        return with(draft -> draft.requestTimeout = limit);
     }
 
     /**
@@ -105,98 +84,71 @@ public record FilerClientOptions(
      * a filer restart, but fail fast once an outage has lasted longer.
      */
     public FilerClientOptions forServer() {
-        return new FilerClientOptions(
-                filers,
-                RESTART_GRACE_PERIOD,
-                requestTimeout,
-                chunkMemoryBytes,
-                ticker,
-                clock,
-                tls,
-                access,
-                chunkBytes,
-                encryptsData,
-                true);
+        return with(draft -> {
+            draft.retryTimeout = RESTART_GRACE_PERIOD;
+            draft.sharesRetryTimeout = true;
+        });
     }
 
     /** Sets the memory limit for data, which must be at least one chunk. */
     public FilerClientOptions withChunkMemory(long bytes) {
-        return new FilerClientOptions(
-                filers,
-                retryTimeout,
-                requestTimeout,
-                bytes,
-                ticker,
-                clock,
-                tls,
-                access,
-                chunkBytes,
-                encryptsData,
-                sharesRetryTimeout);
+        return with(draft -> draft.chunkMemoryBytes = bytes);
     }
 
     public FilerClientOptions withTls(ClientTls value) {
-        return new FilerClientOptions(
-                filers,
-                retryTimeout,
-                requestTimeout,
-                chunkMemoryBytes,
-                ticker,
-                clock,
-                value,
-                access,
-                chunkBytes,
-                encryptsData,
-                sharesRetryTimeout);
+        return with(draft -> draft.tls = value);
     }
 
     /**
      * Sets the data access mode, for clients that cannot reach the volume servers at their cluster-internal addresses.
      */
     public FilerClientOptions withAccess(DataAccess value) {
-        return new FilerClientOptions(
-                filers,
-                retryTimeout,
-                requestTimeout,
-                chunkMemoryBytes,
-                ticker,
-                clock,
-                tls,
-                value,
-                chunkBytes,
-                encryptsData,
-                sharesRetryTimeout);
+        return with(draft -> draft.access = value);
     }
 
     /** Sets the chunk size for new files; 0 uses the filer's default. */
     public FilerClientOptions withChunksOf(int bytes) {
-        return new FilerClientOptions(
-                filers,
-                retryTimeout,
-                requestTimeout,
-                chunkMemoryBytes,
-                ticker,
-                clock,
-                tls,
-                access,
-                bytes,
-                encryptsData,
-                sharesRetryTimeout);
+        return with(draft -> draft.chunkBytes = bytes);
     }
 
     /** Encrypts all new data before it is sent to volume servers. The keys are stored in the files' entries. */
     public FilerClientOptions withEncryptedData() {
-        return new FilerClientOptions(
-                filers,
-                retryTimeout,
-                requestTimeout,
-                chunkMemoryBytes,
-                ticker,
-                clock,
-                tls,
-                access,
-                chunkBytes,
-                true,
-                sharesRetryTimeout);
+        return with(draft -> draft.encryptsData = true);
+    }
+
+    private FilerClientOptions with(Consumer<Draft> change) {
+        Draft draft = new Draft();
+        change.accept(draft);
+        return draft.build();
+    }
+
+    /** A modifiable copy of these options. */
+    private final class Draft {
+        List<ServerAddress> filers = filers();
+        Duration retryTimeout = retryTimeout();
+        Duration requestTimeout = requestTimeout();
+        long chunkMemoryBytes = chunkMemoryBytes();
+        Ticker ticker = ticker();
+        InstantSource clock = clock();
+        ClientTls tls = tls();
+        DataAccess access = access();
+        int chunkBytes = chunkBytes();
+        boolean encryptsData = encryptsData();
+        boolean sharesRetryTimeout = sharesRetryTimeout();
+
+        FilerClientOptions build() {
+            return new FilerClientOptions(
+                    filers,
+                    retryTimeout,
+                    requestTimeout,
+                    chunkMemoryBytes,
+                    ticker,
+                    clock,
+                    tls,
+                    access,
+                    chunkBytes,
+                    encryptsData,
+                    sharesRetryTimeout);
+        }
     }
 }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.chunks.ChunkReader;
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.rules.PathRules;
@@ -107,11 +108,6 @@ final class PathRulesFile implements Supplier<PathRules>, AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.stop(thread);
     }
 }

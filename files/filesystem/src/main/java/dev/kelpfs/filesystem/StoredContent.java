@@ -5,10 +5,8 @@ import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.content.InMemoryContent;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.wire.filer.Entry;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 
 /** The content of a chunked file, streamed on demand. */
 public final class StoredContent implements ContentSource {
@@ -42,13 +40,7 @@ public final class StoredContent implements ContentSource {
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
         if (count == 0) return;
         try (InputStream in = source.open(from, count)) {
-            byte[] buffer = new byte[(int) Math.min(count, sink.pieceBytes())];
-            for (long remaining = count; remaining > 0; ) {
-                int bytesRead = in.readNBytes(buffer, 0, (int) Math.min(remaining, buffer.length));
-                if (bytesRead == 0) throw new EOFException("object is truncated: " + remaining + " bytes missing");
-                sink.write(ByteBuffer.wrap(buffer, 0, bytesRead));
-                remaining -= bytesRead;
-            }
+            sink.copy(in, count, "object");
         }
     }
 

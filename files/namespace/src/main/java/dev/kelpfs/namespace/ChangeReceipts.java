@@ -2,6 +2,7 @@ package dev.kelpfs.namespace;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.ConflictException;
@@ -16,7 +17,6 @@ import dev.kelpfs.wire.kelp.ChangeId;
 import dev.kelpfs.wire.kelp.ChangeReceipt;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -161,8 +161,7 @@ public final class ChangeReceipts {
             return locks.acquire(Set.of(name(id)), LOCK_TIMEOUT)
                     .orElseThrow(() -> new MetadataUnavailableException("an earlier change is still being committed"));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for an earlier change");
+            throw Interrupts.asIoException("interrupted while waiting for an earlier change");
         }
     }
 

@@ -1,11 +1,11 @@
 package dev.kelpfs.namespace;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -140,8 +140,7 @@ final class PathLocks {
         try {
             return end.await(contentionWait.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for " + key);
+            throw Interrupts.asIoException("interrupted while waiting for " + key);
         }
     }
 
@@ -152,8 +151,7 @@ final class PathLocks {
                             Reason.BUSY,
                             keys + " locked by another change for " + LOCK_TIMEOUT.toSeconds() + " s; try again"));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for " + keys);
+            throw Interrupts.asIoException("interrupted while waiting for " + keys);
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.kelpfs.remote;
 
-import java.io.FilterInputStream;
+import dev.kelpfs.core.BulkFilterStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.atomic.AtomicReference;
@@ -43,20 +43,11 @@ public final class ObjectUpload {
         }
     }
 
-    private final class ErrorTrackingStream extends FilterInputStream {
+    private final class ErrorTrackingStream extends BulkFilterStream {
         private volatile boolean isClosed;
 
         ErrorTrackingStream(InputStream content) {
             super(content);
-        }
-
-        @Override
-        public int read() throws IOException {
-            try {
-                return super.read();
-            } catch (IOException e) {
-                throw recordFailure(e);
-            }
         }
 
         @Override

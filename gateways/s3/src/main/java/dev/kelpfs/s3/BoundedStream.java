@@ -1,12 +1,12 @@
 package dev.kelpfs.s3;
 
+import dev.kelpfs.core.BulkFilterStream;
 import dev.kelpfs.s3.protocol.S3Error;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** Enforces size limits on an uploaded file. A violation fails the read, so nothing is stored. */
-final class BoundedStream extends FilterInputStream {
+final class BoundedStream extends BulkFilterStream {
     private final long minBytes;
     private final long maxBytes;
     private long bytes;
@@ -15,12 +15,6 @@ final class BoundedStream extends FilterInputStream {
         super(content);
         this.minBytes = minBytes;
         this.maxBytes = maxBytes;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package dev.kelpfs.admin;
 
-import java.io.FilterInputStream;
+import dev.kelpfs.core.BulkFilterStream;
 import java.io.IOException;
 import java.io.InputStream;
 
@@ -31,13 +31,7 @@ public interface ProgressMeter extends AutoCloseable {
 
     /** Wraps a stream so that bytes read from it are reported as progress. */
     default InputStream reading(InputStream stream) {
-        return new FilterInputStream(stream) {
-            @Override
-            public int read() throws IOException {
-                int b = in.read();
-                if (b >= 0) add(0, 1);
-                return b;
-            }
+        return new BulkFilterStream(stream) {
 
             @Override
             public int read(byte[] bytes, int from, int length) throws IOException {

@@ -3,10 +3,8 @@ package dev.kelpfs.content.gzip;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.HttpException;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import java.util.zip.GZIPInputStream;
 
@@ -76,15 +74,7 @@ public final class InflatedContent implements ContentSource {
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
         try (InputStream plain = new GZIPInputStream(compressed.get(), PIECE_BYTES)) {
             plain.skipNBytes(from);
-            byte[] piece = new byte[PIECE_BYTES];
-            long remaining = count;
-            while (remaining > 0) {
-                int bytesRead = plain.read(piece, 0, (int) Math.min(piece.length, remaining));
-                if (bytesRead < 0)
-                    throw new EOFException("inflated data is truncated: " + remaining + " bytes missing");
-                sink.write(ByteBuffer.wrap(piece, 0, bytesRead));
-                remaining -= bytesRead;
-            }
+            sink.copy(plain, count, "inflated data");
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.kelpfs.core.tls;
 
+import dev.kelpfs.core.config.CommaList;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import javax.naming.InvalidNameException;
@@ -25,10 +25,7 @@ record AllowedCommonNames(List<String> allowed, String suffix) {
     }
 
     static AllowedCommonNames of(String commaSeparated, String suffix) {
-        List<String> names = Arrays.stream(commaSeparated.split(","))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .toList();
+        List<String> names = CommaList.split(commaSeparated);
         return new AllowedCommonNames(names, suffix.strip());
     }
 

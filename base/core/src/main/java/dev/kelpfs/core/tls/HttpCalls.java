@@ -1,5 +1,6 @@
 package dev.kelpfs.core.tls;
 
+import dev.kelpfs.core.Interrupts;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.http.HttpClient;
@@ -36,8 +37,7 @@ public final class HttpCalls {
         } catch (ExecutionException e) {
             throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("request was interrupted");
+            throw Interrupts.asIoException("request was interrupted");
         } finally {
             response.cancel(true);
         }

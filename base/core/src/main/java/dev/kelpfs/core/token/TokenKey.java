@@ -1,16 +1,14 @@
 package dev.kelpfs.core.token;
 
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A key for signing and verifying JWTs. A server may run without one, in which case nothing is signed and every request
@@ -181,13 +179,7 @@ public final class TokenKey {
     }
 
     private static byte[] mac(String algorithm, byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance(algorithm);
-            mac.init(new SecretKeySpec(key, algorithm));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java runtime does not support " + algorithm, e);
-        }
+        return Hashes.mac(algorithm, key, text.getBytes(StandardCharsets.UTF_8));
     }
 
     private static String encode(String text) {

@@ -2,6 +2,7 @@ package dev.kelpfs.disk.faulty;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.DiskFault;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
@@ -9,7 +10,6 @@ import dev.kelpfs.disk.DiskSpace;
 import dev.kelpfs.disk.ForwardingDisk;
 import dev.kelpfs.disk.ForwardingFile;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -41,8 +41,7 @@ public final class DegradingDisk extends ForwardingDisk {
         try {
             while (has(DiskFault.Kind.STALLED)) wait();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while syncing " + path);
+            throw Interrupts.asIoException("interrupted while syncing " + path);
         }
         if (has(DiskFault.Kind.FAILED)) throw new DeviceErrorException(path, "sync");
     }

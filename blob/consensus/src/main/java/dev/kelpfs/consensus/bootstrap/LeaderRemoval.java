@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.bootstrap;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.GrpcStatusText;
@@ -10,7 +11,6 @@ import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.SeaweedGrpc.SeaweedBlockingStub;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -58,8 +58,7 @@ final class LeaderRemoval {
             try {
                 TimeUnit.MILLISECONDS.sleep(RETRY_DELAY_MILLIS);
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException(
+                throw Interrupts.asIoException(
                         "interrupted while " + leader.http() + " was removing " + removed.http());
             }
         }

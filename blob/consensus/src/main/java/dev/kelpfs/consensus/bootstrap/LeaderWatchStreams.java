@@ -1,6 +1,7 @@
 package dev.kelpfs.consensus.bootstrap;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.wire.kelp.LeaderView;
 import io.grpc.Status;
@@ -123,11 +124,6 @@ public final class LeaderWatchStreams implements AutoCloseable {
 
     @Override
     public void close() {
-        sender.interrupt();
-        try {
-            sender.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.stop(sender);
     }
 }

@@ -5,6 +5,7 @@ import dev.kelpfs.consensus.state.CommitWaiter;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.StateReplay;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.kelp.Introduction;
@@ -13,7 +14,6 @@ import dev.kelpfs.wire.kelp.MasterSnapshot;
 import dev.kelpfs.wire.kelp.MastersGrpc;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -58,8 +58,7 @@ public final class StandaloneToRaftMigration {
             throw new IOException(
                     "the single-member Raft cluster has no leader after " + ELECTION_TIMEOUT.toSeconds() + " s", e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting to become leader of the single-member cluster");
+            throw Interrupts.asIoException("interrupted while waiting to become leader of the single-member cluster");
         }
     }
 

@@ -19,6 +19,7 @@ import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.SeaweedState;
 import dev.kelpfs.consensus.state.StateLock;
 import dev.kelpfs.consensus.state.StateLog;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.DiskLock;
@@ -28,7 +29,6 @@ import dev.kelpfs.wire.kelp.JoinResponse;
 import dev.kelpfs.wire.kelp.MasterSnapshot;
 import io.grpc.BindableService;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -464,8 +464,7 @@ final class RaftQuorum implements MasterQuorum {
         try {
             discoveryThread.join();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while closing the Raft quorum");
+            throw Interrupts.asIoException("interrupted while closing the Raft quorum");
         }
         try (lock) {
             log.close();

@@ -1,7 +1,7 @@
 package dev.kelpfs.consensus.raft;
 
+import dev.kelpfs.core.Interrupts;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -122,8 +122,7 @@ public final class Membership {
             Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
             throw new IOException(String.valueOf(cause.getMessage()), cause);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted during a membership change");
+            throw Interrupts.asIoException("interrupted during a membership change");
         }
     }
 
@@ -155,8 +154,7 @@ public final class Membership {
             try {
                 Thread.sleep(POLL_INTERVAL.toMillis());
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted during a leadership transfer");
+                throw Interrupts.asIoException("interrupted during a leadership transfer");
             }
         }
     }

@@ -1,8 +1,8 @@
 package dev.kelpfs.consensus.state;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.concurrent.ExecutionException;
 
 /** Commits a command synchronously, for callers that cannot proceed without the result. */
@@ -26,8 +26,7 @@ public final class CommitWaiter {
             }
             throw new IOException(failure, e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while committing a master state change");
+            throw Interrupts.asIoException("interrupted while committing a master state change");
         }
     }
 }

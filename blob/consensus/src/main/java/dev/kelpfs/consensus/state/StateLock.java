@@ -1,11 +1,11 @@
 package dev.kelpfs.consensus.state;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.LockHeldException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
@@ -41,8 +41,7 @@ public final class StateLock {
         try {
             Thread.sleep(RETRY_DELAY_MILLIS);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for " + path);
+            throw Interrupts.asIoException("interrupted while waiting for " + path);
         }
     }
 }

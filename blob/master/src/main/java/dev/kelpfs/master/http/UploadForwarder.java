@@ -1,12 +1,12 @@
 package dev.kelpfs.master.http;
 
+import dev.kelpfs.core.BulkInputStream;
 import dev.kelpfs.core.tls.LazyHttpClient;
 import dev.kelpfs.core.tls.PeerHttpSettings;
 import dev.kelpfs.http.BodyReader;
 import dev.kelpfs.http.RequestBodyException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.SequenceInputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -145,7 +145,7 @@ public final class UploadForwarder implements AutoCloseable {
      * Adapts the file content to an input stream for the HTTP client, recording the error if it ends prematurely. Not
      * thread-safe.
      */
-    private static final class Content extends InputStream {
+    private static final class Content extends BulkInputStream {
         private final BodyReader body;
         private final long maxBytes;
         private long read;
@@ -154,12 +154,6 @@ public final class UploadForwarder implements AutoCloseable {
         Content(BodyReader body, long maxBytes) {
             this.body = body;
             this.maxBytes = maxBytes;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) == BodyReader.END ? BodyReader.END : one[0] & 0xff;
         }
 
         @Override

@@ -240,10 +240,8 @@ public final class FilerStoreTracker {
      * text.
      */
     private static String http(RegisteredFiler filer) {
-        try {
-            return ServerAddress.parse(filer.getAddress()).http();
-        } catch (IllegalArgumentException e) {
-            return filer.getAddress();
-        }
+        return ServerAddress.tryParse(filer.getAddress())
+                .map(ServerAddress::http)
+                .orElse(filer.getAddress());
     }
 }

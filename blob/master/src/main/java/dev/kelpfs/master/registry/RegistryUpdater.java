@@ -5,6 +5,7 @@ import dev.kelpfs.consensus.state.Registry;
 import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.Backoff;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.master.topology.LiveTopology;
@@ -219,12 +220,7 @@ public final class RegistryUpdater implements AutoCloseable {
 
     @Override
     public void close() {
-        worker.interrupt();
-        try {
-            worker.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.stop(worker);
     }
 
     private void work() {

@@ -121,22 +121,14 @@ public final class Pings {
     }
 
     private Optional<ServerAddress> member(String type, String target) {
-        return members.find(type, target).flatMap(Pings::parsed);
+        return members.find(type, target).flatMap(ServerAddress::tryParse);
     }
 
     /** Returns whether the target refers to this server, comparing HTTP addresses. */
     private static boolean matches(ServerAddress known, String target) {
-        return parsed(target)
+        return ServerAddress.tryParse(target)
                 .filter(requested -> requested.http().equals(known.http()))
                 .isPresent();
-    }
-
-    private static Optional<ServerAddress> parsed(String address) {
-        try {
-            return Optional.of(ServerAddress.parse(address));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
     }
 
     private static StatusRuntimeException unknown(String type, String target) {

@@ -73,11 +73,8 @@ public record StorageServer(
 
     /** Returns whether the name matches this server's id or address; the gRPC port is optional. */
     public boolean isNamed(String name) {
-        try {
-            return id.equals(name) || address.isSameServer(ServerAddress.parse(name));
-        } catch (IllegalArgumentException e) {
-            return false;
-        }
+        return id.equals(name)
+                || ServerAddress.tryParse(name).filter(address::isSameServer).isPresent();
     }
 
     /** Returns the fraction of shard slots in use. */

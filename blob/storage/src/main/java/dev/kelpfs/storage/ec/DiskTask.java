@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.ec;
 
+import dev.kelpfs.core.Interrupts;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -30,21 +31,11 @@ final class DiskTask {
         } else {
             task.run();
         }
-        boolean interrupted = false;
         try {
-            while (true) {
-                try {
-                    return task.get();
-                } catch (InterruptedException e) {
-                    // Wait uninterruptibly, because the task still uses a buffer that the caller would free.
-                    interrupted = true;
-                } catch (ExecutionException e) {
-                    if (e.getCause() instanceof IOException io) throw io;
-                    throw new IllegalStateException("unexpected error during read", e.getCause());
-                }
-            }
-        } finally {
-            if (interrupted) Thread.currentThread().interrupt();
+            return Interrupts.deferDuring(task::get);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException io) throw io;
+            throw new IllegalStateException("unexpected error during read", e.getCause());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.index;
 
+import dev.kelpfs.core.Interrupts;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ThreadFactory;
@@ -104,17 +105,6 @@ final class BackgroundIndexLoader {
 
     /** Takes the next batch uninterruptibly, because opening a volume cannot be cancelled. */
     private static Batch next(BlockingQueue<Batch> from) {
-        boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return from.take();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) Thread.currentThread().interrupt();
-        }
+        return Interrupts.deferDuring(from::take);
     }
 }

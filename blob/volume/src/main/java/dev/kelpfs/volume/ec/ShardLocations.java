@@ -1,11 +1,11 @@
 package dev.kelpfs.volume.ec;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.volume.location.LocationCache;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,8 +93,7 @@ public final class ShardLocations {
             if (wait.isPositive()) ticker.sleep(wait);
             return cache.replace(volume, last).orElse(Map.of());
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("shard lookup for volume " + volume + " was interrupted");
+            throw Interrupts.asIoException("shard lookup for volume " + volume + " was interrupted");
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.file;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.http.HttpException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
@@ -26,19 +27,10 @@ record DiskThreadPool(Executor threads) {
         } catch (RejectedExecutionException e) {
             throw busy();
         }
-        boolean interrupted = false;
         try {
-            while (true) {
-                try {
-                    return task.get();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                } catch (ExecutionException e) {
-                    throw unwrapped(e);
-                }
-            }
-        } finally {
-            if (interrupted) Thread.currentThread().interrupt();
+            return Interrupts.deferDuring(task::get);
+        } catch (ExecutionException e) {
+            throw unwrapped(e);
         }
     }
 

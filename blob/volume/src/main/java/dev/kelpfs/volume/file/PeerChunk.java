@@ -5,10 +5,8 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.volume.manifest.ManifestPath;
 import dev.kelpfs.volume.manifest.PeerChunks;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
 
 /**
  * A chunk on another server, fetched on demand.
@@ -16,7 +14,6 @@ import java.nio.ByteBuffer;
  * @param bytes the chunk length according to the manifest
  */
 record PeerChunk(PeerChunks peers, FileId id, long bytes, ManifestPath path) implements ContentSource {
-    private static final int BUFFER_BYTES = 64 << 10;
 
     @Override
     public byte[] peek(long from, int count) throws IOException, InterruptedException {
@@ -30,14 +27,7 @@ record PeerChunk(PeerChunks peers, FileId id, long bytes, ManifestPath path) imp
     public void writeTo(BodySink sink, long from, long count) throws IOException, InterruptedException {
         if (count == 0) return;
         try (InputStream in = peers.open(id, from, count, bytes, path)) {
-            byte[] buffer = new byte[BUFFER_BYTES];
-            for (long remaining = count; remaining > 0; ) {
-                int bytesRead = in.read(buffer, 0, (int) Math.min(buffer.length, remaining));
-                if (bytesRead < 0)
-                    throw new EOFException("chunk " + id + " is truncated: " + remaining + " bytes missing");
-                sink.write(ByteBuffer.wrap(buffer, 0, bytesRead));
-                remaining -= bytesRead;
-            }
+            sink.copy(in, count, "chunk " + id);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.kelpfs.volume.grpc;
 
+import dev.kelpfs.core.Interrupts;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.IOException;
@@ -44,21 +45,12 @@ public final class LongTaskThreads {
             }
         });
         launch(threadName, task);
-        boolean interrupted = false;
         try {
-            while (true) {
-                try {
-                    return task.get();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                } catch (ExecutionException e) {
-                    if (e.getCause() instanceof IOException disk) throw disk;
-                    if (e.getCause() instanceof StatusException rejected) throw rejected;
-                    throw new IllegalStateException(threadName + " failed with an unexpected error", e.getCause());
-                }
-            }
-        } finally {
-            if (interrupted) Thread.currentThread().interrupt();
+            return Interrupts.deferDuring(task::get);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException disk) throw disk;
+            if (e.getCause() instanceof StatusException rejected) throw rejected;
+            throw new IllegalStateException(threadName + " failed with an unexpected error", e.getCause());
         }
     }
 

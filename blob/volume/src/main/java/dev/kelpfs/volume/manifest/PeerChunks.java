@@ -2,6 +2,7 @@ package dev.kelpfs.volume.manifest;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.PeerHttpSettings;
 import dev.kelpfs.core.token.TokenKey;
@@ -145,8 +146,7 @@ public final class PeerChunks implements AutoCloseable {
             } catch (IOException e) {
                 LOG.warn("failed to read {} from the replica on {}: {}", id, holder, e.toString());
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while reading " + id + " from " + holder);
+                throw Interrupts.asIoException("interrupted while reading " + id + " from " + holder);
             }
         }
         return false;

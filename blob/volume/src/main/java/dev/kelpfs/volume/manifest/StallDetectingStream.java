@@ -1,7 +1,7 @@
 package dev.kelpfs.volume.manifest;
 
+import dev.kelpfs.core.BulkFilterStream;
 import dev.kelpfs.core.Ticker;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -10,7 +10,7 @@ import java.time.Duration;
  * Wraps a stream from another server and closes it if a read stalls, so that a peer that fails without closing the
  * connection cannot block a thread forever. A virtual thread acts as the watchdog. Supports a single reader thread.
  */
-final class StallDetectingStream extends FilterInputStream {
+final class StallDetectingStream extends BulkFilterStream {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final long NOT_READING = Long.MIN_VALUE;
@@ -25,16 +25,6 @@ final class StallDetectingStream extends FilterInputStream {
         super(in);
         this.ticker = ticker;
         watcher = Thread.ofVirtual().name("kelp-chunk-watcher").start(this::watch);
-    }
-
-    @Override
-    public int read() throws IOException {
-        readStartNanos = ticker.nanos();
-        try {
-            return in.read();
-        } finally {
-            readStartNanos = NOT_READING;
-        }
     }
 
     @Override

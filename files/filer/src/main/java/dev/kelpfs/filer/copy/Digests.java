@@ -2,6 +2,7 @@ package dev.kelpfs.filer.copy;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.kelpfs.core.Hashes;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
@@ -16,7 +17,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /** Computes the directory digests used to compare the metadata of two stores. */
 public final class Digests {
@@ -63,7 +63,7 @@ public final class Digests {
 
     /** Returns the digest of one directory. A missing directory is treated as empty. */
     static DirectoryDigest digest(EntryPath directory, Listing listing) throws IOException {
-        MessageDigest hash = sha256();
+        MessageDigest hash = Hashes.sha256();
         long[] entries = new long[1];
         CodedOutputStream out =
                 CodedOutputStream.newInstance(new DigestOutputStream(OutputStream.nullOutputStream(), hash));
@@ -82,13 +82,5 @@ public final class Digests {
                 .setEntries(entries[0])
                 .setDigest(ByteString.copyFrom(hash.digest()))
                 .build();
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.kelpfs.filer.copy;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
@@ -294,11 +295,6 @@ public final class MetadataCopy {
     }
 
     private void pause(Duration time) throws InterruptedIOException {
-        try {
-            ticker.sleep(time);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the copy was interrupted");
-        }
+        Interrupts.sleep(ticker, time, "the copy was interrupted");
     }
 }

@@ -1,13 +1,13 @@
 package dev.kelpfs.filer.http;
 
 import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.core.BulkFilterStream;
 import dev.kelpfs.http.HttpException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
 /** The body of a file to be stored inline in its entry. Reading fails with 413 once it exceeds the inline limit. */
-final class InlineBody extends FilterInputStream {
+final class InlineBody extends BulkFilterStream {
     private long bytes;
 
     private InlineBody(InputStream in) {
@@ -17,12 +17,6 @@ final class InlineBody extends FilterInputStream {
     /** Returns the stream, wrapped with the size check if the request calls for inline content. */
     static InputStream checked(InputStream in, UploadOptions options) {
         return options.isInline() && !options.isPartial() ? new InlineBody(in) : in;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

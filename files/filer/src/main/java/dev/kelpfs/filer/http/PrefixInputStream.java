@@ -1,6 +1,6 @@
 package dev.kelpfs.filer.http;
 
-import java.io.FilterInputStream;
+import dev.kelpfs.core.BulkFilterStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * Reads a stream up to its end or first error. An error is reported as a normal end of stream, with the cause available
  * from {@link #failure}. Used for uploads that keep the bytes received so far.
  */
-final class PrefixInputStream extends FilterInputStream {
+final class PrefixInputStream extends BulkFilterStream {
     private long remaining;
     private @Nullable IOException failure;
 
@@ -27,12 +27,6 @@ final class PrefixInputStream extends FilterInputStream {
     @Nullable
     IOException failure() {
         return failure;
-    }
-
-    @Override
-    public int read() {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

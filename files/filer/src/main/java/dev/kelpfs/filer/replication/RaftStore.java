@@ -8,13 +8,13 @@ import dev.kelpfs.consensus.raft.ReplicatedLog;
 import dev.kelpfs.consensus.raft.StoredRaftLog;
 import dev.kelpfs.consensus.state.Leadership;
 import dev.kelpfs.consensus.state.NotCommittedException;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.namespace.changelog.Quorum;
 import dev.kelpfs.namespace.changelog.Replica;
 import dev.kelpfs.namespace.store.RocksDbStore;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.UUID;
@@ -78,8 +78,7 @@ final class RaftStore implements DurableState {
             } catch (NotCommittedException e) {
                 throw new MetadataUnavailableException("no quorum: " + e.getMessage());
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while waiting for the other filers");
+                throw Interrupts.asIoException("interrupted while waiting for the other filers");
             }
         }
 

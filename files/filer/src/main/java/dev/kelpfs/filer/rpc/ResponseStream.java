@@ -1,5 +1,6 @@
 package dev.kelpfs.filer.rpc;
 
+import dev.kelpfs.core.Interrupts;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.InterruptedIOException;
@@ -54,8 +55,7 @@ final class ResponseStream<T> {
                 try {
                     monitor.wait(Math.min(limit, 1000));
                 } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                    throw new InterruptedIOException("filer is shutting down");
+                    throw Interrupts.asIoException("filer is shutting down");
                 }
                 limit -= 1000;
             }

@@ -6,6 +6,7 @@ import dev.kelpfs.chunks.ChunkStore;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.client.Location;
+import dev.kelpfs.core.BulkFilterStream;
 import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
@@ -18,7 +19,6 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.volume.file.InProcessFiles;
 import dev.kelpfs.volume.file.UncompressedContent;
 import io.netty.buffer.ByteBuf;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -133,7 +133,7 @@ public final class LocalVolumes {
     }
 
     /** A byte range of an open file. A read failure marks the file as corrupt. */
-    private final class RangeStream extends FilterInputStream {
+    private final class RangeStream extends BulkFilterStream {
         private final FileId id;
         private final UncompressedContent content;
         private long remaining;
@@ -143,12 +143,6 @@ public final class LocalVolumes {
             this.id = id;
             this.content = content;
             this.remaining = length;
-        }
-
-        @Override
-        public int read() throws IOException {
-            byte[] one = new byte[1];
-            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
         }
 
         @Override

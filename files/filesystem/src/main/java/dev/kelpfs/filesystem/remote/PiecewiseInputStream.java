@@ -1,5 +1,6 @@
 package dev.kelpfs.filesystem.remote;
 
+import dev.kelpfs.core.BulkInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,7 +8,7 @@ import java.io.InputStream;
 /**
  * Reads a file as a sequence of pieces, opening each piece lazily when the previous one is exhausted. Not thread-safe.
  */
-final class PiecewiseInputStream extends InputStream {
+final class PiecewiseInputStream extends BulkInputStream {
     /** Opens the piece that starts at an offset. The returned stream yields between 1 and {@code length} bytes. */
     @FunctionalInterface
     interface Pieces {
@@ -23,12 +24,6 @@ final class PiecewiseInputStream extends InputStream {
         this.position = offset;
         this.end = offset + length;
         this.pieces = pieces;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.client.KelpException;
+import dev.kelpfs.core.BulkFilterStream;
 import dev.kelpfs.core.ConflictingStateException;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ttl;
@@ -20,7 +21,6 @@ import dev.kelpfs.remote.RemoteStorages;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.RemoteEntry;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -174,12 +174,7 @@ final class RemoteFetch {
 
     /** Wraps a stream to count the bytes received and to fail once the fetch is aborted. */
     private InputStream counted(InputStream in) {
-        return new FilterInputStream(in) {
-            @Override
-            public int read() throws IOException {
-                byte[] one = new byte[1];
-                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
-            }
+        return new BulkFilterStream(in) {
 
             @Override
             public int read(byte[] to, int offset, int length) throws IOException {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.core.BatchWindow;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.Journal;
@@ -13,7 +14,6 @@ import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.DataDeletion;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -262,8 +262,7 @@ public final class ChangeLog {
         } catch (TimeoutException e) {
             throw lagging();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the other filers");
+            throw Interrupts.asIoException("interrupted while waiting for the other filers");
         }
     }
 

@@ -2,6 +2,7 @@ package dev.kelpfs.namespace.changelog;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import dev.kelpfs.core.Caches;
+import dev.kelpfs.core.Interrupts;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -75,8 +76,7 @@ public final class DroppedCollections {
         } catch (TimeoutException e) {
             return false;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException(
+            throw Interrupts.asIoException(
                     "interrupted while waiting for the data of deleted bucket " + name + " to be removed");
         } catch (ExecutionException e) {
             throw new IllegalStateException("deletion unexpectedly completed with an exception", e);

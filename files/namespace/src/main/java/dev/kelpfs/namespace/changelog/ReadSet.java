@@ -2,6 +2,7 @@ package dev.kelpfs.namespace.changelog;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
+import dev.kelpfs.core.Hashes;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.store.EntryReader;
@@ -13,7 +14,6 @@ import dev.kelpfs.wire.kelp.Observation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -162,7 +162,7 @@ final class ReadSet implements EntryReader {
 
     /** The digest of a sequence of entries. */
     private static final class Listing {
-        final MessageDigest hash = sha256();
+        final MessageDigest hash = Hashes.sha256();
         long count;
 
         /** Adds an entry, and returns the number of entries so far. */
@@ -190,20 +190,12 @@ final class ReadSet implements EntryReader {
 
     private static ByteString ofBytes(Optional<ByteString> bytes) {
         if (bytes.isEmpty()) return ByteString.EMPTY;
-        MessageDigest hash = sha256();
+        MessageDigest hash = Hashes.sha256();
         hash.update(bytes.get().asReadOnlyByteBuffer());
         return finish(hash);
     }
 
     private static ByteString finish(MessageDigest hash) {
         return ByteString.copyFrom(hash.digest(), 0, DIGEST_BYTES);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("SHA-256 is not available", e);
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.kelpfs.namespace.changelog;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.BatchWindow;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.StoreChange;
@@ -180,8 +181,7 @@ public final class Replica {
             }
             contention.yieldTo(transaction);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for another filer's change");
+            throw Interrupts.asIoException("interrupted while waiting for another filer's change");
         }
         try {
             return commits.commit(transaction);

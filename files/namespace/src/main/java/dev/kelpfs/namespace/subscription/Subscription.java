@@ -1,12 +1,12 @@
 package dev.kelpfs.namespace.subscription;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.wire.filer.EventNotification;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,8 +112,7 @@ public final class Subscription {
             if (!hasRead) log.awaitAfter(position, POLL_TIMEOUT);
             else if (isPageSkipped && request.getSignature() != 0) ticker.sleep(OWN_EVENTS_POLL_INTERVAL);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("filer is shutting down");
+            throw Interrupts.asIoException("filer is shutting down");
         }
     }
 

@@ -2,9 +2,8 @@ package dev.kelpfs.identity.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.core.Hashes;
 import java.net.URI;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 
@@ -43,11 +42,7 @@ public record LoginAttempt(String secret, URI redirectUri) {
     }
 
     private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM must support SHA-256", e);
-        }
+        return Hashes.sha256().digest(text.getBytes(UTF_8));
     }
 
     /** Omits the secret to keep it out of logs. */

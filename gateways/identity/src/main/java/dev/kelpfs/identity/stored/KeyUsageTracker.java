@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
@@ -110,11 +111,7 @@ public final class KeyUsageTracker {
         return () -> {
             writer.close();
             Thread lastUsed = Thread.ofVirtual().name("kelp-key-uses").start(() -> writeLast(file));
-            try {
-                lastUsed.join(FINAL_FLUSH_TIMEOUT);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Interrupts.join(lastUsed, FINAL_FLUSH_TIMEOUT);
         };
     }
 

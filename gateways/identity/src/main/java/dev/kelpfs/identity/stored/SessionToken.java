@@ -1,18 +1,16 @@
 package dev.kelpfs.identity.stored;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.kelpfs.core.Hashes;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.wire.kelp.IamSession;
 import dev.kelpfs.wire.kelp.IamSessionKey;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Encodes and decodes session tokens: URL-safe Base64 of a 32-byte HMAC-SHA256 followed by an {@link IamSession}. The
@@ -25,11 +23,6 @@ final class SessionToken {
     private static final int MAC_BYTES = 32;
     private static final int SECRET_LENGTH = 40;
     private static final int MAX_TOKEN_LENGTH = 8192;
-    private static final String ALGORITHM = "HmacSHA256";
-    /**
-     * Prototype that is cloned for each use, because the provider lookup is slower than computing a MAC. Never mutated.
-     */
-    private static final Mac MAC = newMac();
 
     private SessionToken() {}
 
@@ -78,30 +71,13 @@ final class SessionToken {
                 Base64.getEncoder().encodeToString(secret).substring(0, SECRET_LENGTH));
     }
 
-    private static Mac newMac() {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            // A Mac must be initialized before it can be cloned.
-            mac.init(new SecretKeySpec(new byte[1], ALGORITHM));
-            return mac;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
-        }
-    }
-
     /**
      * Computes an HMAC.
      *
      * @param purpose domain separator, so that a token MAC can never double as a secret
      */
     private static byte[] mac(IamSessionKey key, String purpose, byte[] content) {
-        try {
-            Mac mac = (Mac) MAC.clone();
-            mac.init(new SecretKeySpec(key.getSecret().toByteArray(), ALGORITHM));
-            mac.update((purpose + "\n").getBytes(StandardCharsets.UTF_8));
-            return mac.doFinal(content);
-        } catch (GeneralSecurityException | CloneNotSupportedException e) {
-            throw new IllegalStateException("every JVM must support " + ALGORITHM, e);
-        }
+        return Hashes.hmacSha256(
+                key.getSecret().toByteArray(), (purpose + "\n").getBytes(StandardCharsets.UTF_8), content);
     }
 }

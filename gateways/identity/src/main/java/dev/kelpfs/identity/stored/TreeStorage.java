@@ -1,12 +1,12 @@
 package dev.kelpfs.identity.stored;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +32,7 @@ record TreeStorage(FileTree files) implements IamStorage {
         try (var content = StoredContent.of(files, file)) {
             return new String(content.readAll(), StandardCharsets.UTF_8);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while reading /etc/iam");
+            throw Interrupts.asIoException("interrupted while reading /etc/iam");
         }
     }
 

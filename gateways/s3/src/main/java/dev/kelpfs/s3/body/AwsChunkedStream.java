@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.body;
 
+import dev.kelpfs.core.BulkInputStream;
 import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.s3.signature.ChunkSignatures;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Source: docs/protocol/s3.md, Chunked payloads.
  */
-final class AwsChunkedStream extends InputStream {
+final class AwsChunkedStream extends BulkInputStream {
     private static final int MAX_LINE_BYTES = 4096;
     private static final int MAX_TRAILERS = 16;
     private static final int MAX_EMPTY_LINES = 2;
@@ -47,12 +48,6 @@ final class AwsChunkedStream extends InputStream {
     /** Returns the trailers, with lowercase names. Complete only after the end of the stream. */
     Map<String, String> trailer() {
         return Map.copyOf(trailer);
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

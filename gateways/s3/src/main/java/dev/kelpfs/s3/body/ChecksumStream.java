@@ -1,15 +1,15 @@
 package dev.kelpfs.s3.body;
 
+import dev.kelpfs.core.BulkFilterStream;
 import dev.kelpfs.s3.protocol.S3Error;
 import io.netty.handler.codec.http.HttpHeaders;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Base64;
 import java.util.Optional;
 
 /** Computes the checksum of a stream as it is read, and optionally verifies it at the end. Not thread-safe. */
-public final class ChecksumStream extends FilterInputStream {
+public final class ChecksumStream extends BulkFilterStream {
     private final Optional<ChecksumAlgorithm> algorithm;
     private final Optional<ChecksumAlgorithm.Sum> sum;
     private final String expected;
@@ -56,12 +56,6 @@ public final class ChecksumStream extends FilterInputStream {
     /** Returns the checksum of the whole stream, or empty before the end is reached. */
     public Optional<ObjectChecksum> checksum() {
         return checksum;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

@@ -1,15 +1,15 @@
 package dev.kelpfs.s3.body;
 
+import dev.kelpfs.core.BulkFilterStream;
 import dev.kelpfs.s3.protocol.S3Error;
 import io.netty.handler.codec.http.HttpHeaders;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.util.Base64;
 
 /** Verifies the MD5 digest that a client sent. The final read throws BadDigest on a mismatch. Not thread-safe. */
-final class Md5Stream extends FilterInputStream {
+final class Md5Stream extends BulkFilterStream {
     private final MessageDigest actual = ChecksumAlgorithm.digest("MD5");
     private final byte[] expected;
     private boolean ended;
@@ -27,12 +27,6 @@ final class Md5Stream extends FilterInputStream {
     static InputStream expecting(InputStream in, HttpHeaders headers) {
         String sent = headers.get("content-md5");
         return sent == null ? in : new Md5Stream(in, ExpectedContent.md5(sent));
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

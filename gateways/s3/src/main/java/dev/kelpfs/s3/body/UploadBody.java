@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.body;
 
+import dev.kelpfs.core.BulkInputStream;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.s3.protocol.S3Error;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * are correct; otherwise the final read throws an {@link dev.kelpfs.s3.protocol.S3Exception} and the stored content
  * must be discarded. Not thread-safe.
  */
-public final class UploadBody extends InputStream {
+public final class UploadBody extends BulkInputStream {
     private final ExpectedContent expected;
     private final InputStream content;
     private final @Nullable AwsChunkedStream chunks;
@@ -89,12 +90,6 @@ public final class UploadBody extends InputStream {
     /** Returns the checksum that the client sent or requested. Available after the end of the stream. */
     public Optional<ObjectChecksum> checksum() {
         return checksum;
-    }
-
-    @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override

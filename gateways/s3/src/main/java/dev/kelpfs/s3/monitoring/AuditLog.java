@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.monitoring;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.s3.monitoring.Monitor.Outcome;
 import dev.kelpfs.s3.operation.S3Operation;
 import java.io.IOException;
@@ -154,11 +155,7 @@ public final class AuditLog implements AutoCloseable {
     public void close() {
         closed = true;
         thread.interrupt();
-        try {
-            thread.join(STOP_TIMEOUT);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.join(thread, STOP_TIMEOUT);
         sink.close();
     }
 }

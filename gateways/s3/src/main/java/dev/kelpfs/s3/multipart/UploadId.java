@@ -1,8 +1,7 @@
 package dev.kelpfs.s3.multipart;
 
+import dev.kelpfs.core.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -26,11 +25,6 @@ final class UploadId {
     }
 
     private static String hash(String key) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-1").digest(key.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM must support SHA-1", e);
-        }
+        return HexFormat.of().formatHex(Hashes.start("SHA-1").digest(key.getBytes(StandardCharsets.UTF_8)));
     }
 }

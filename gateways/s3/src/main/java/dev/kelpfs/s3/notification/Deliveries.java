@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.notification;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filesystem.FileTree;
 import java.io.IOException;
@@ -79,11 +80,6 @@ public final class Deliveries implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.interrupt();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.stop(thread);
     }
 }

@@ -1,6 +1,7 @@
 package dev.kelpfs.s3.notification;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filesystem.ChangesExpiredException;
 import dev.kelpfs.filesystem.FileTree;
@@ -9,7 +10,6 @@ import dev.kelpfs.s3.event.ObjectEvent;
 import dev.kelpfs.s3.notification.DeliveryRecord.Progress;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -123,8 +123,7 @@ final class Delivery implements AutoCloseable {
             try {
                 if (message.hasEventNotification()) process(message);
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("event delivery is stopping");
+                throw Interrupts.asIoException("event delivery is stopping");
             }
             dispatcher.advanceTo(message.getTsNs());
             readNanos = message.getTsNs();

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.notification;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filesystem.ChangesExpiredException;
 import dev.kelpfs.filesystem.FileTree;
@@ -102,8 +103,7 @@ public final class NotificationStreams implements AutoCloseable {
                 sink.write(ByteBuffer.wrap(bytes));
                 writtenNanos = ticker.nanos();
             } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("the gateway is shutting down");
+                throw Interrupts.asIoException("the gateway is shutting down");
             } catch (IOException e) {
                 failure = e;
                 throw e;

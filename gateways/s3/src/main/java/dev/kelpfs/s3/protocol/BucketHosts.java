@@ -1,7 +1,7 @@
 package dev.kelpfs.s3.protocol;
 
+import dev.kelpfs.core.config.CommaList;
 import dev.kelpfs.http.Request;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -33,10 +33,7 @@ public record BucketHosts(List<String> domains) {
      * @param list comma-separated domains; may be empty
      */
     public static BucketHosts of(String list) {
-        return new BucketHosts(Arrays.stream(list.split(","))
-                .map(String::strip)
-                .filter(domain -> !domain.isEmpty())
-                .toList());
+        return new BucketHosts(CommaList.split(list));
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.setting;
 
+import dev.kelpfs.core.config.CommaList;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.operation.S3Call;
@@ -10,7 +11,6 @@ import dev.kelpfs.wire.s3.BucketMetadata;
 import dev.kelpfs.wire.s3.CORSConfiguration;
 import dev.kelpfs.wire.s3.CORSRule;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -64,12 +64,8 @@ public final class CorsHandlers {
         if (origin.isEmpty() || method.isEmpty()) {
             throw S3Error.BAD_REQUEST.failure("Insufficient information. Origin request header needed.");
         }
-        List<String> headers = Arrays.stream(request.header("access-control-request-headers")
-                        .orElse("")
-                        .split(","))
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
-                .toList();
+        List<String> headers =
+                CommaList.split(request.header("access-control-request-headers").orElse(""));
         CORSRule rule = CorsRules.find(rules(bucket), origin, method, headers)
                 .orElseThrow(() -> S3Error.ACCESS_DENIED.failure("CORSResponse: This CORS request is not allowed."));
         Response response = Response.of(200);

@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.signature;
 
+import dev.kelpfs.core.Hashes;
 import dev.kelpfs.s3.protocol.S3Error;
 import java.security.MessageDigest;
 import java.util.HexFormat;
@@ -15,7 +16,7 @@ public final class ChunkSignatures {
 
     private final byte[] key;
     private final String dateAndScope;
-    private final MessageDigest hash = Hmac.sha256();
+    private final MessageDigest hash = Hashes.sha256();
     private String previous;
 
     /**

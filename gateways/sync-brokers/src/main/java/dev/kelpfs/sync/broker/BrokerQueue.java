@@ -3,9 +3,9 @@ package dev.kelpfs.sync.broker;
 import static java.util.Objects.requireNonNull;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.sync.notify.MessageQueue;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -63,8 +63,7 @@ final class BrokerQueue implements MessageQueue {
                 throw e;
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while sending a message");
+            throw Interrupts.asIoException("interrupted while sending a message");
         } catch (TimeoutException e) {
             throw new IOException("timed out connecting to " + hosts, e);
         } catch (ExecutionException e) {

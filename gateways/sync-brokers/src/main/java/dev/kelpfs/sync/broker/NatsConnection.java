@@ -1,5 +1,6 @@
 package dev.kelpfs.sync.broker;
 
+import dev.kelpfs.core.Hashes;
 import io.nats.client.Connection;
 import io.nats.client.ErrorListener;
 import io.nats.client.JetStream;
@@ -9,8 +10,6 @@ import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.PublishOptions;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 
@@ -83,11 +82,7 @@ final class NatsConnection implements BrokerConnection {
     }
 
     private static String id(byte[] message) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(message));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM must support SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Hashes.sha256().digest(message));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.kelpfs.sync.kafka;
 
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.sync.notify.MessageQueue;
 import dev.kelpfs.sync.notify.Notification;
 import dev.kelpfs.sync.notify.NotificationQueue;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
@@ -85,8 +85,7 @@ final class KafkaQueue implements NotificationQueue, MessageQueue {
                     .send(new ProducerRecord<>(topic, key, value))
                     .get(2 * DELIVERY_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while sending a change");
+            throw Interrupts.asIoException("interrupted while sending a change");
         } catch (TimeoutException e) {
             throw new IOException("timed out sending to topic " + topic, e);
         } catch (ExecutionException e) {

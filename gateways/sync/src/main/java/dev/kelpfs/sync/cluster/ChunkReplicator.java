@@ -6,13 +6,13 @@ import dev.kelpfs.chunks.ChunkStore.StoredForm;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -114,8 +114,7 @@ final class ChunkReplicator implements AutoCloseable {
                 failure = e.getCause() instanceof IOException io ? io : new IOException(e.getCause());
             } catch (InterruptedException e) {
                 copies.values().forEach(each -> each.cancel(true));
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted while copying chunks");
+                throw Interrupts.asIoException("interrupted while copying chunks");
             }
         }
         if (failure == null) return done;

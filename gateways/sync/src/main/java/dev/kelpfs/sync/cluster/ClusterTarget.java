@@ -1,6 +1,7 @@
 package dev.kelpfs.sync.cluster;
 
 import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
@@ -20,7 +21,6 @@ import dev.kelpfs.wire.filer.WriteCondition;
 import dev.kelpfs.wire.filer.WriteCondition.Clause;
 import dev.kelpfs.wire.filer.WriteCondition.Kind;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -96,8 +96,7 @@ final class ClusterTarget implements ChangeTarget {
                 delete(change, change.before().orElseThrow());
             }
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while applying a change");
+            throw Interrupts.asIoException("interrupted while applying a change");
         }
     }
 
@@ -119,8 +118,7 @@ final class ClusterTarget implements ChangeTarget {
                                 modifiedNanos(existing.get()), direction.targetSignature());
             });
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while copying");
+            throw Interrupts.asIoException("interrupted while copying");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.kelpfs.sync.cluster;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Hashes;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
@@ -14,7 +15,6 @@ import dev.kelpfs.wire.filer.SSEType;
 import java.io.IOException;
 import java.io.InputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
 
@@ -110,10 +110,6 @@ final class ServerKeyFile {
 
     /** Returns a key's file name, which is deterministic and does not reveal the key. */
     private static String name(byte[] key) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(key), 0, NAME_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JVM must support SHA-256", e);
-        }
+        return HexFormat.of().formatHex(Hashes.sha256().digest(key), 0, NAME_BYTES);
     }
 }

@@ -1,19 +1,16 @@
 package dev.kelpfs.benchmarks.scenarios;
 
 import dev.kelpfs.benchmarks.runner.HttpFiles;
+import dev.kelpfs.core.Hashes;
 import java.net.InetSocketAddress;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Presigns URLs for one S3 server, so that a generic load generator can request them. The URLs are valid for one day.
@@ -31,8 +28,7 @@ final class PresignedUrls {
     private final String time;
     private final String scope;
     private final Map<String, String> common;
-    private final Mac signer;
-    private final MessageDigest hash;
+    private final byte[] signingKey;
 
     PresignedUrls(InetSocketAddress server, String accessKey, String secretKey, Instant now) {
         host = HttpFiles.hostPort(server);
@@ -50,22 +46,11 @@ final class PresignedUrls {
                 "86400",
                 "X-Amz-SignedHeaders",
                 "host");
-        try {
-            byte[] key = ("AWS4" + secretKey).getBytes(StandardCharsets.US_ASCII);
-            for (String part : new String[] {date, "us-east-1", "s3", "aws4_request"}) {
-                key = keyed(key).doFinal(part.getBytes(StandardCharsets.US_ASCII));
-            }
-            signer = keyed(key);
-            hash = MessageDigest.getInstance("SHA-256");
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("SHA-256 is required on every Java platform", e);
+        byte[] key = ("AWS4" + secretKey).getBytes(StandardCharsets.US_ASCII);
+        for (String part : new String[] {date, "us-east-1", "s3", "aws4_request"}) {
+            key = Hashes.hmacSha256(key, part.getBytes(StandardCharsets.US_ASCII));
         }
-    }
-
-    private static Mac keyed(byte[] key) throws GeneralSecurityException {
-        Mac mac = Mac.getInstance("HmacSHA256");
-        mac.init(new SecretKeySpec(key, "HmacSHA256"));
-        return mac;
+        signingKey = key;
     }
 
     /**
@@ -92,8 +77,9 @@ final class PresignedUrls {
                 .append(encode(value)));
         String canonical = method + "\n" + path + "\n" + query + "\nhost:" + host + "\n\nhost\nUNSIGNED-PAYLOAD";
         String text = ALGORITHM + "\n" + time + "\n" + scope + "\n"
-                + hex(hash.digest(canonical.getBytes(StandardCharsets.US_ASCII)));
-        return path + "?" + query + "&X-Amz-Signature=" + hex(signer.doFinal(text.getBytes(StandardCharsets.US_ASCII)));
+                + hex(Hashes.sha256().digest(canonical.getBytes(StandardCharsets.US_ASCII)));
+        return path + "?" + query + "&X-Amz-Signature="
+                + hex(Hashes.hmacSha256(signingKey, text.getBytes(StandardCharsets.US_ASCII)));
     }
 
     private static String encode(String value) {

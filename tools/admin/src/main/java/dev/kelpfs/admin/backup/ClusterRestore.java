@@ -7,6 +7,7 @@ import dev.kelpfs.admin.backup.VolumeUpload.TargetDisk;
 import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.chunks.ChunkManifests;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
@@ -22,7 +23,6 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.FullEntry;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -239,12 +239,7 @@ public final class ClusterRestore {
                 throw new IOException("timed out after " + REGISTRATION_TIMEOUT.toMinutes()
                         + " minutes waiting for the restored volumes to register with the master");
             }
-            try {
-                ticker.sleep(POLL_INTERVAL);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("interrupted before the metadata was restored");
-            }
+            Interrupts.sleep(ticker, POLL_INTERVAL, "interrupted before the metadata was restored");
         }
     }
 

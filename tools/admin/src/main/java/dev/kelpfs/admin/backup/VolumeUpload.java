@@ -1,6 +1,7 @@
 package dev.kelpfs.admin.backup;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
@@ -18,7 +19,6 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCallStreamObserver;
 import io.grpc.stub.ClientResponseObserver;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -125,8 +125,7 @@ final class VolumeUpload {
         } catch (ExecutionException | TimeoutException e) {
             throw rejected(files, target, String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while uploading " + path);
+            throw Interrupts.asIoException("interrupted while uploading " + path);
         } finally {
             call.cancel();
         }

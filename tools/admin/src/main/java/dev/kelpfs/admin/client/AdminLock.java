@@ -1,6 +1,7 @@
 package dev.kelpfs.admin.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.wire.master.GetAdminLockStatusRequest;
@@ -303,11 +304,7 @@ public final class AdminLock implements AutoCloseable {
         }
         if (stopping == null) return;
         stopping.interrupt();
-        try {
-            stopping.join(CALL_TIMEOUT);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Interrupts.join(stopping, CALL_TIMEOUT);
     }
 
     /** Like {@link #release}, but if no master responds, leaves the lease to expire. */

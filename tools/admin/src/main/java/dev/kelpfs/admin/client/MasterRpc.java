@@ -278,19 +278,15 @@ public final class MasterRpc {
 
     /** Returns the address of the leader that a master advertises, or empty if it knows none. */
     private Optional<ServerAddress> resolve(ServerAddress master, String advertised) throws ServerCallException {
-        if (advertised.isEmpty()) return Optional.empty();
-        try {
-            ServerAddress found = ServerAddress.parse(advertised);
-            // Keep the only configured address if that master advertises another host name. Masters usually share a
-            // port, so ask it whether it means itself.
-            boolean isAlias = known.equals(List.of(master))
-                    && found.httpPort() == master.httpPort()
-                    && (found.isSameServer(master)
-                            || health(master).map(ClusterHealth::getLeads).orElse(true));
-            return Optional.of(isAlias ? master : found);
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        ServerAddress found = ServerAddress.tryParse(advertised).orElse(null);
+        if (found == null) return Optional.empty();
+        // Keep the only configured address if that master advertises another host name. Masters usually share a
+        // port, so ask it whether it means itself.
+        boolean isAlias = known.equals(List.of(master))
+                && found.httpPort() == master.httpPort()
+                && (found.isSameServer(master)
+                        || health(master).map(ClusterHealth::getLeads).orElse(true));
+        return Optional.of(isAlias ? master : found);
     }
 
     private ServerCallException noLeader(@Nullable StatusRuntimeException last) {

@@ -10,7 +10,6 @@ import io.grpc.Status;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Lists cluster members other than volume servers. */
 public final class Members {
@@ -54,7 +53,7 @@ public final class Members {
     public static List<ServerAddress> addresses(MasterRpc masters, String type, String filerGroup)
             throws ServerCallException {
         return of(masters, type, filerGroup).stream()
-                .flatMap(member -> parse(member.address()).stream())
+                .flatMap(member -> ServerAddress.tryParse(member.address()).stream())
                 .toList();
     }
 
@@ -104,20 +103,11 @@ public final class Members {
     private static void add(List<ServerAddress> found, String text) {
         // A master can have several host names, so treat addresses with the same port as equal if either is a loopback
         // address.
-        parse(text)
+        ServerAddress.tryParse(text)
                 .filter(address -> found.stream()
                         .noneMatch(other -> other.isSameServer(address)
                                 || (other.httpPort() == address.httpPort() && (isLocal(other) || isLocal(address)))))
                 .ifPresent(found::add);
-    }
-
-    private static Optional<ServerAddress> parse(String text) {
-        try {
-            return Optional.of(ServerAddress.parse(text));
-        } catch (IllegalArgumentException e) {
-            // There is no way to connect to a malformed address.
-            return Optional.empty();
-        }
     }
 
     private static boolean isLocal(ServerAddress address) {

@@ -38,11 +38,7 @@ public record OfflineFiler(String filer, String group, boolean isReplaced, Strin
     }
 
     private static String http(String address) {
-        try {
-            return ServerAddress.parse(address).http();
-        } catch (IllegalArgumentException e) {
-            return address;
-        }
+        return ServerAddress.tryParse(address).map(ServerAddress::http).orElse(address);
     }
 
     @Override

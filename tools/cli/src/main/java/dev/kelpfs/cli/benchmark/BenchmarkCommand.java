@@ -85,9 +85,8 @@ public final class BenchmarkCommand {
                     .println("This is Kelp, "
                             + VersionCommand.line(System.getProperty("os.name"), System.getProperty("os.arch")));
         }
-        ClientOptions options = ClusterFlags.options(
-                        invocation, tool, invocation.flags().text("master"))
-                .withChunksOf(0);
+        ClientOptions options =
+                ClusterFlags.options(tool, invocation.flags().text("master")).withChunksOf(0);
         try (KelpClient kelp = KelpClient.connect(options)) {
             // Wait until a master responds.
             kelp.settings();

@@ -37,11 +37,11 @@ record BenchmarkPlan(
         if (readOnly && writeOnly)
             throw new InvalidArgumentsException("-readOnly and -writeOnly are mutually exclusive");
         return new BenchmarkPlan(
-                (int) inRange(flags, "c", 1, MAX_WORKERS),
-                inRange(flags, "n", 0, Integer.MAX_VALUE),
-                (int) inRange(flags, "size", 0, MAX_FILE_BYTES),
+                (int) flags.integer("c", 1, MAX_WORKERS, InvalidArgumentsException::new),
+                flags.integer("n", 0, Integer.MAX_VALUE, InvalidArgumentsException::new),
+                (int) flags.integer("size", 0, MAX_FILE_BYTES, InvalidArgumentsException::new),
                 list(invocation),
-                (int) inRange(flags, "deletePercent", 0, 100),
+                (int) flags.integer("deletePercent", 0, 100, InvalidArgumentsException::new),
                 !readOnly,
                 !writeOnly,
                 flags.isOn("readSequentially"),
@@ -56,11 +56,5 @@ record BenchmarkPlan(
         return list.isEmpty()
                 ? invocation.context().temporaryDirectory().resolve("benchmark_list.txt")
                 : LocalPath.of(list);
-    }
-
-    private static long inRange(FlagValues flags, String name, long from, long to) throws InvalidArgumentsException {
-        long value = flags.integer(name);
-        if (value >= from && value <= to) return value;
-        throw new InvalidArgumentsException("-" + name + " must be between " + from + " and " + to + ", got " + value);
     }
 }

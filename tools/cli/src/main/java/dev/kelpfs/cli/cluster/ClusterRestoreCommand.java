@@ -41,8 +41,7 @@ public final class ClusterRestoreCommand {
     private ClusterRestoreCommand() {}
 
     private static boolean restore(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
-        ClientOptions cluster =
-                ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
+        ClientOptions cluster = ClusterFlags.options(tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime, cluster.tls());

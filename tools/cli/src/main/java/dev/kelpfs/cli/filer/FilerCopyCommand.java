@@ -65,35 +65,23 @@ public final class FilerCopyCommand {
             throw new InvalidArgumentsException(
                     "the target is a directory, so its URL must end with a slash: " + arguments.getLast() + "/");
         }
-        long concurrency = invocation.flags().integer("c");
-        if (concurrency < 1 || concurrency > MAX_CONCURRENT)
-            throw new InvalidArgumentsException("-c must be between 1 and " + MAX_CONCURRENT + ", got " + concurrency);
+        long concurrency = invocation.flags().integer("c", 1, MAX_CONCURRENT, InvalidArgumentsException::new);
         Placement placement = ClusterFlags.placement(invocation)
                 .withTtl(ClusterFlags.ttl(invocation.flags().text("ttl")));
         if (placement.ttl().duration().toSeconds() > Integer.MAX_VALUE) {
             throw new InvalidArgumentsException(
                     "-ttl must be at most 68 years, got " + placement.ttl() + "; omit it to keep files indefinitely");
         }
-        long chunkMegabytes = invocation.flags().integer("maxMB");
-        if (chunkMegabytes < 0 || chunkMegabytes > MAX_CHUNK_MEGABYTES) {
-            throw new InvalidArgumentsException(
-                    "-maxMB must be between 0 and " + MAX_CHUNK_MEGABYTES + ", got " + chunkMegabytes);
-        }
-        DataAccess access = access(invocation.flags().text("volumeServerAccess"));
+        long chunkMegabytes =
+                invocation.flags().integer("maxMB", 0, MAX_CHUNK_MEGABYTES, InvalidArgumentsException::new);
+        DataAccess access =
+                invocation.flags().parse("volumeServerAccess", DataAccess::parse, InvalidArgumentsException::new);
         List<Path> sources = arguments.subList(0, arguments.size() - 1).stream()
                 .map(Path::of)
                 .toList();
         try (FilerClient filer = target.connect(
                 invocation, tool, options -> options.withAccess(access).withChunksOf((int) chunkMegabytes << 20))) {
             return new TreeCopy(invocation, tool, filer, placement, (int) concurrency).run(sources, target.path());
-        }
-    }
-
-    private static DataAccess access(String text) throws InvalidArgumentsException {
-        try {
-            return DataAccess.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new InvalidArgumentsException("-volumeServerAccess " + e.getMessage());
         }
     }
 }

@@ -52,6 +52,6 @@ record FilerUrl(ServerAddress filer, String path) {
      */
     FilerClient connect(Invocation invocation, ToolRun tool, UnaryOperator<FilerClientOptions> options)
             throws IOException {
-        return FilerAccess.connect(invocation, tool, options.apply(FilerClientOptions.of(filer)));
+        return FilerAccess.connect(tool, options.apply(FilerClientOptions.of(filer)));
     }
 }

@@ -49,8 +49,8 @@ public final class DownloadCommand {
         String masters = flags.text(usesAlias ? "server" : "master");
         Path directory = LocalPath.of(flags.text("dir"));
         Files.createDirectories(directory);
-        try (KelpClient kelp = KelpClient.connect(
-                ClusterFlags.options(invocation, tool, masters).withoutFollowing())) {
+        try (KelpClient kelp =
+                KelpClient.connect(ClusterFlags.options(tool, masters).withoutFollowing())) {
             Set<Path> written = new HashSet<>();
             boolean allSucceeded = true;
             for (String id : invocation.arguments()) {

@@ -91,7 +91,7 @@ public final class UploadCommand {
         if (megabytes > MAX_MEGABYTES) {
             throw new InvalidArgumentsException("-maxMB must be at most " + MAX_MEGABYTES + ", got " + megabytes);
         }
-        ClientOptions options = ClusterFlags.options(invocation, tool, flags.text("master"))
+        ClientOptions options = ClusterFlags.options(tool, flags.text("master"))
                 .withoutFollowing()
                 .withChunksOf((int) (Math.max(0, megabytes) * MIB));
         return flags.isOn("usePublicUrl") ? options.withPublicUrls() : options;

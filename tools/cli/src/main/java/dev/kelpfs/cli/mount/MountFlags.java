@@ -131,11 +131,7 @@ final class MountFlags {
         }
         String path = FilerAccess.path(flags, "filer.path");
         if (path.length() > 1 && path.endsWith("/")) path = path.substring(0, path.length() - 1);
-        long mebibytes = flags.integer("chunkSizeLimitMB");
-        if (mebibytes < 1 || mebibytes > MAX_CHUNK_MEBIBYTES) {
-            throw new InvalidArgumentsException(
-                    "-chunkSizeLimitMB must be between 1 and " + MAX_CHUNK_MEBIBYTES + ", got " + mebibytes);
-        }
+        long mebibytes = flags.integer("chunkSizeLimitMB", 1, MAX_CHUNK_MEBIBYTES, InvalidArgumentsException::new);
         return new MountOptions(
                 path,
                 directory.toString(),
@@ -145,8 +141,8 @@ final class MountFlags {
                 writeBytes(flags),
                 flags.isOn("allowOthers"),
                 flags.isOn("readOnly"),
-                ids(flags, "map.uid"),
-                ids(flags, "map.gid"),
+                flags.parse("map.uid", IdMap::parse, InvalidArgumentsException::new),
+                flags.parse("map.gid", IdMap::parse, InvalidArgumentsException::new),
                 PERMISSIONS & ~umask(flags),
                 flags.isOn("includeSystemEntries"),
                 Duration.ofSeconds(Math.clamp(flags.integer("cacheMetaTtlSec"), 1, 86_400))
@@ -155,11 +151,7 @@ final class MountFlags {
     }
 
     private static long writeBytes(FlagValues flags) throws InvalidArgumentsException {
-        long mebibytes = flags.integer("writeBufferSizeMB");
-        if (mebibytes < 0 || mebibytes > MAX_BUFFER_MEBIBYTES) {
-            throw new InvalidArgumentsException(
-                    "-writeBufferSizeMB must be between 0 and " + MAX_BUFFER_MEBIBYTES + ", got " + mebibytes);
-        }
+        long mebibytes = flags.integer("writeBufferSizeMB", 0, MAX_BUFFER_MEBIBYTES, InvalidArgumentsException::new);
         return mebibytes == 0 ? Runtime.getRuntime().maxMemory() / DEFAULT_HEAP_DIVISOR : mebibytes << 20;
     }
 
@@ -183,14 +175,6 @@ final class MountFlags {
         }
     }
 
-    private static IdMap ids(FlagValues flags, String flag) throws InvalidArgumentsException {
-        try {
-            return IdMap.parse(flags.text(flag));
-        } catch (IllegalArgumentException e) {
-            throw new InvalidArgumentsException("-" + flag + ": " + e.getMessage());
-        }
-    }
-
     private static int umask(FlagValues flags) throws InvalidArgumentsException {
         try {
             return Integer.parseInt(flags.text("umask"), 8) & PERMISSIONS;
@@ -201,11 +185,7 @@ final class MountFlags {
     }
 
     static DataAccess access(FlagValues flags) throws InvalidArgumentsException {
-        try {
-            return DataAccess.parse(flags.text("volumeServerAccess"));
-        } catch (IllegalArgumentException e) {
-            throw new InvalidArgumentsException("-volumeServerAccess " + e.getMessage());
-        }
+        return flags.parse("volumeServerAccess", DataAccess::parse, InvalidArgumentsException::new);
     }
 
     /** Returns how long a request is retried while servers are down; at least one second. */

@@ -58,8 +58,7 @@ public final class BackupCommand {
         Path directory = LocalPath.of(invocation.flags().text("dir"));
         Disk disk = invocation.context().disk().get();
         if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
-        ClientOptions cluster =
-                ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
+        ClientOptions cluster = ClusterFlags.options(tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         StoreEnvironment environment = new StoreEnvironment(
                 disk,
                 invocation.context().clock(),

@@ -84,11 +84,8 @@ public final class CompactCommand {
         String method = invocation.flags().text("method");
         if (!METHODS.contains(method))
             throw new InvalidArgumentsException("-method must be data or index, got \"" + method + "\"");
-        long preallocateMib = invocation.flags().integer("preallocateMB");
-        if (preallocateMib < 0 || preallocateMib > MAX_PREALLOCATE_MIB) {
-            throw new InvalidArgumentsException(
-                    "-preallocateMB must be between 0 and " + MAX_PREALLOCATE_MIB + ", got " + preallocateMib);
-        }
+        long preallocateMib =
+                invocation.flags().integer("preallocateMB", 0, MAX_PREALLOCATE_MIB, InvalidArgumentsException::new);
         CompactOptions options = CompactOptions.DEFAULT
                 .preallocating(preallocateMib << MIB_SHIFT)
                 .includingMarkedReadOnly();

@@ -42,11 +42,7 @@ final class VolumeFileFlags {
     }
 
     static CollectionName collection(Invocation invocation) throws InvalidArgumentsException {
-        try {
-            return new CollectionName(invocation.flags().text(COLLECTION.name()));
-        } catch (IllegalArgumentException e) {
-            throw new InvalidArgumentsException("-collection: " + e.getMessage());
-        }
+        return invocation.flags().parse(COLLECTION.name(), CollectionName::new, InvalidArgumentsException::new);
     }
 
     static VolumeId volumeId(long id) throws InvalidArgumentsException {

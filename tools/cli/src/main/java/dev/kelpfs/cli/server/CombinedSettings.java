@@ -3,6 +3,7 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.console.ConsoleConfig;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.core.config.CommaList;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filer.http.HttpSettings;
@@ -115,7 +116,7 @@ final class CombinedSettings {
     /** Returns the S3 gateway settings, or empty unless {@code -s3} is set. */
     Optional<S3Config> s3() throws StartException {
         if (!flags.isOn("s3")) return Optional.empty();
-        List<String> buckets = SettingSource.split(setup.flags().textOrVariable("bucket", "S3_BUCKET"));
+        List<String> buckets = CommaList.split(setup.flags().textOrVariable("bucket", "S3_BUCKET"));
         return Optional.of(S3Command.config(setup, otherHosts).with(S3Config.BUCKETS, buckets));
     }
 

@@ -29,11 +29,7 @@ final class CopyCommands {
 
     /** Returns the value of {@code -filer}. */
     static ServerAddress filer(Invocation invocation) throws InvalidArgumentsException {
-        try {
-            return ServerAddress.parse(invocation.flags().text("filer"));
-        } catch (IllegalArgumentException e) {
-            throw new InvalidArgumentsException("-filer: " + e.getMessage());
-        }
+        return invocation.flags().parse("filer", ServerAddress::parse, InvalidArgumentsException::new);
     }
 
     /** Opens the target store, and returns the result of the work once the store is closed. */

@@ -1,9 +1,9 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.core.config.CommaList;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.TextFileReader;
-import dev.kelpfs.flags.SettingSource;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.s3.notification.EventTarget;
 import dev.kelpfs.s3.notification.TargetDefinition;
@@ -62,7 +62,7 @@ final class EventQueues implements EventTarget.Factory {
     private static List<URI> endpoints(TargetDefinition definition) throws ConfigurationException {
         List<String> addresses = definition.kind().equals("webhook")
                 ? List.of(definition.setting("endpoint"))
-                : SettingSource.split(definition.setting("hosts")).stream()
+                : CommaList.split(definition.setting("hosts")).stream()
                         .map(host -> "http://" + host)
                         .toList();
         List<URI> endpoints = new ArrayList<>();

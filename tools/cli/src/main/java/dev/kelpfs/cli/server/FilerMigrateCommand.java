@@ -82,7 +82,7 @@ public final class FilerMigrateCommand {
 
     private static boolean migrate(Invocation invocation, ToolRun tool, StoreMigration.Target target)
             throws IOException, InvalidArgumentsException {
-        try (FilerClient source = FilerAccess.connect(invocation, tool, List.of(CopyCommands.filer(invocation)))) {
+        try (FilerClient source = FilerAccess.connect(tool, List.of(CopyCommands.filer(invocation)))) {
             return CopyCommands.run(invocation, tool, source, target, copy -> {
                 catchUp(invocation, copy);
                 if (invocation.flags().isOn("final")) return verify(invocation, copy);

@@ -82,8 +82,7 @@ public final class FilerRecoverCommand {
     private static boolean recover(Invocation invocation, ToolRun tool, Path store)
             throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
-        ClientOptions options =
-                ClusterFlags.options(invocation, tool, invocation.flags().text(ClusterFlags.MASTER.name()));
+        ClientOptions options = ClusterFlags.options(tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         try (KelpClient masters = KelpClient.connect(options);
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                 RpcRuntime runtime = RpcRuntime.start(1, threads);

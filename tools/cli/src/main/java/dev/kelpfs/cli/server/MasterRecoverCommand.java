@@ -48,8 +48,9 @@ public final class MasterRecoverCommand {
         return tool.run(() -> {
             String directory = invocation.flags().text("mdir");
             if (directory.isEmpty()) throw new InvalidArgumentsException("-mdir is required");
-            int port = positive(invocation, "port", MAX_PORT);
-            int skipped = positive(invocation, "skipVolumeIds", MAX_SKIPPED_IDS);
+            int port = (int) invocation.flags().integer("port", 1, MAX_PORT, InvalidArgumentsException::new);
+            int skipped = (int)
+                    invocation.flags().integer("skipVolumeIds", 1, MAX_SKIPPED_IDS, InvalidArgumentsException::new);
             try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
                     RpcRuntime runtime = RpcRuntime.start(1, threads);
                     RpcChannels channels =
@@ -69,11 +70,5 @@ public final class MasterRecoverCommand {
                 throw new InvalidArgumentsException(String.valueOf(e.getMessage()));
             }
         });
-    }
-
-    private static int positive(Invocation invocation, String flag, int max) throws InvalidArgumentsException {
-        long value = invocation.flags().integer(flag);
-        if (value >= 1 && value <= max) return (int) value;
-        throw new InvalidArgumentsException("-" + flag + " must be between 1 and " + max + ", got " + value);
     }
 }

@@ -106,9 +106,9 @@ public final class FilerBackupCommand {
     private static Backup.Options options(FlagValues flags, ProcessContext context, EnabledSink chosen)
             throws InvalidArgumentsException {
         Duration timeAgo = flags.duration("timeAgo");
-        Predicate<String> isExcluded = new NamePatterns(FilerAccess.list(flags, "filerExcludeFileNames"))
+        Predicate<String> isExcluded = new NamePatterns(flags.list("filerExcludeFileNames"))
                 .onName()
-                .or(new NamePatterns(FilerAccess.list(flags, "filerExcludePathPatterns")).onAnyPart())
+                .or(new NamePatterns(flags.list("filerExcludePathPatterns")).onAnyPart())
                 .or(nameExpression(flags.text("filerExcludeFileName")));
         return new Backup.Options(
                 FilerAccess.path(flags, "filerPath"),

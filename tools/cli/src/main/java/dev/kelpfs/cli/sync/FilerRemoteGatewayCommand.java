@@ -53,8 +53,8 @@ public final class FilerRemoteGatewayCommand {
         ProcessContext context = invocation.context();
         FlagValues flags = invocation.flags();
         Duration timeAgo = flags.duration("timeAgo");
-        List<String> included = FilerAccess.list(flags, "include");
-        Predicate<String> isExcluded = new NamePatterns(FilerAccess.list(flags, "exclude")).onName();
+        List<String> included = flags.list("include");
+        Predicate<String> isExcluded = new NamePatterns(flags.list("exclude")).onName();
         Predicate<String> isSelected = (included.isEmpty()
                         ? (Predicate<String>) name -> true
                         : new NamePatterns(included).onName())

@@ -62,7 +62,7 @@ public final class FilerReplicateCommand {
             try (Sink sink = chosen.sink();
                     ChangeQueue queue =
                             NotificationSettings.openSource(configuration, "filer.replicate " + sink.address());
-                    FilerClient filer = FilerAccess.await(invocation, tool, List.of(source));
+                    FilerClient filer = FilerAccess.await(tool, List.of(source));
                     QueueFollower follower = Backup.startFromQueue(
                             filer, queue, sink, options, invocation.context().ticker())) {
                 return FollowerRun.untilStopped(invocation, tool, List.of(follower));

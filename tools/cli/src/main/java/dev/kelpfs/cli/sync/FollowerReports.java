@@ -64,7 +64,7 @@ final class FollowerReports {
         try {
             FilerClient filer = filers.get(source);
             if (filer == null) {
-                filer = FilerAccess.connect(invocation, tool, ServerAddress.parseList(source));
+                filer = FilerAccess.connect(tool, ServerAddress.parseList(source));
                 filers.put(source, filer);
             }
             boolean isChanged = applyDesiredState(follower, filer, name(status));

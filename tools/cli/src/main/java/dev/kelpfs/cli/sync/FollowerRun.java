@@ -44,9 +44,7 @@ final class FollowerRun {
 
     /** Returns the {@code -maxMBps} limit in bytes per second; 0 means unlimited. */
     static long bytesPerSecond(FlagValues flags) throws InvalidArgumentsException {
-        long mebibytes = flags.integer("maxMBps");
-        if (mebibytes >= 0 && mebibytes <= MAX_MEBIBYTES) return mebibytes << 20;
-        throw new InvalidArgumentsException("-maxMBps must be between 0 and " + MAX_MEBIBYTES + ", got " + mebibytes);
+        return flags.integer("maxMBps", 0, MAX_MEBIBYTES, InvalidArgumentsException::new) << 20;
     }
 
     /**
@@ -62,9 +60,7 @@ final class FollowerRun {
                 () -> followers.stream().map(Follower::status).toList();
         ProcessContext context = invocation.context();
         boolean isJson = OutputFormat.of(invocation) == OutputFormat.JSON;
-        long port = invocation.flags().integer("metricsPort");
-        if (port < 0 || port > 65_535)
-            throw new InvalidArgumentsException("-metricsPort must be between 0 and 65535, got " + port);
+        long port = invocation.flags().integer("metricsPort", 0, 65_535, InvalidArgumentsException::new);
         try (HttpRuntime http = port == 0 ? null : HttpRuntime.start(1, context.clock(), context.ticker());
                 HttpServer metrics =
                         http == null ? null : serve(http, invocation.flags().text("metricsIp"), (int) port, status)) {

@@ -3,6 +3,7 @@ package dev.kelpfs.cli.sync;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.sync.cluster.ClusterRepair;
 import dev.kelpfs.sync.cluster.ClusterRepair.Item;
 import dev.kelpfs.sync.cluster.ClusterSync;
@@ -11,7 +12,6 @@ import dev.kelpfs.sync.cluster.Difference;
 import dev.kelpfs.sync.cluster.Difference.Kind;
 import dev.kelpfs.sync.cluster.Verification.Side;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,8 +51,7 @@ final class VerificationRepair {
                 (path, reason) -> tool.printMessage("failed to repair " + path + ": " + reason.getMessage()))) {
             repair.repair(items);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while repairing");
+            throw Interrupts.asIoException("interrupted while repairing");
         }
     }
 

@@ -6,7 +6,6 @@ import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ttl;
-import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.flags.Flag;
 import java.io.IOException;
 import java.util.List;
@@ -31,15 +30,12 @@ public final class ClusterFlags {
      * @throws InvalidArgumentsException if the value contains no master address
      * @throws IOException if the configured certificates are unusable
      */
-    public static ClientOptions options(Invocation invocation, ToolRun tool, String masters)
-            throws IOException, InvalidArgumentsException {
+    public static ClientOptions options(ToolRun tool, String masters) throws IOException, InvalidArgumentsException {
         try {
             List<ServerAddress> addresses = ServerAddress.parseList(masters);
             if (addresses.isEmpty())
                 throw new InvalidArgumentsException("-master is empty, expected host:port of a master");
-            return ClientOptions.of(addresses).withTls(ClusterAccess.tls(invocation, tool::printMessage));
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
+            return ClientOptions.of(addresses).withTls(tool.tls());
         } catch (IllegalArgumentException e) {
             throw new InvalidArgumentsException("-master: " + e.getMessage());
         }

@@ -2,7 +2,6 @@ package dev.kelpfs.cli.tool;
 
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.filerclient.DataAccess;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
@@ -11,7 +10,6 @@ import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.flags.FlagValues;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 
 /** Creates clients for the filers given by flags. */
@@ -34,9 +32,8 @@ public final class FilerAccess {
         return requireReachable(open(invocation, tool, flag));
     }
 
-    public static FilerClient connect(Invocation invocation, ToolRun tool, List<ServerAddress> filers)
-            throws IOException {
-        return connect(invocation, tool, FilerClientOptions.of(filers));
+    public static FilerClient connect(ToolRun tool, List<ServerAddress> filers) throws IOException {
+        return connect(tool, FilerClientOptions.of(filers));
     }
 
     private static FilerClient requireReachable(FilerClient filer) throws IOException {
@@ -56,7 +53,7 @@ public final class FilerAccess {
                     ServerAddress.parseList(invocation.flags().text(flag));
             if (filers.isEmpty())
                 throw new InvalidArgumentsException("-" + flag + " is missing, expected host:port of a filer");
-            return open(invocation, tool, FilerClientOptions.of(filers).withAccess(access(invocation.flags(), flag)));
+            return open(tool, FilerClientOptions.of(filers).withAccess(access(invocation.flags(), flag)));
         } catch (IllegalArgumentException e) {
             throw new InvalidArgumentsException("-" + flag + ": " + e.getMessage());
         }
@@ -79,19 +76,12 @@ public final class FilerAccess {
      *
      * @param options client options; this method overrides their TLS settings and retry timeout
      */
-    public static FilerClient connect(Invocation invocation, ToolRun tool, FilerClientOptions options)
-            throws IOException {
-        return requireReachable(open(invocation, tool, options));
+    public static FilerClient connect(ToolRun tool, FilerClientOptions options) throws IOException {
+        return requireReachable(open(tool, options));
     }
 
-    private static FilerClient open(Invocation invocation, ToolRun tool, FilerClientOptions options)
-            throws IOException {
-        try {
-            return FilerClient.connect(
-                    options.withRetryTimeout(RETRY_TIMEOUT).withTls(ClusterAccess.tls(invocation, tool::printMessage)));
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+    private static FilerClient open(ToolRun tool, FilerClientOptions options) throws IOException {
+        return FilerClient.connect(options.withRetryTimeout(RETRY_TIMEOUT).withTls(tool.tls()));
     }
 
     /** Like {@code connect}, but waits until the filer responds. Intended for long-running tools. */
@@ -100,9 +90,8 @@ public final class FilerAccess {
         return await(tool, open(invocation, tool, flag));
     }
 
-    public static FilerClient await(Invocation invocation, ToolRun tool, List<ServerAddress> filers)
-            throws IOException {
-        return await(tool, open(invocation, tool, FilerClientOptions.of(filers)));
+    public static FilerClient await(ToolRun tool, List<ServerAddress> filers) throws IOException {
+        return await(tool, open(tool, FilerClientOptions.of(filers)));
     }
 
     private static FilerClient await(ToolRun tool, FilerClient filer) throws IOException {
@@ -128,7 +117,7 @@ public final class FilerAccess {
 
     /** Returns the flag's value as a list of comma-separated absolute filer paths. */
     public static List<String> paths(FlagValues flags, String flag) throws InvalidArgumentsException {
-        List<String> paths = list(flags, flag);
+        List<String> paths = flags.list(flag);
         for (String path : paths) checked(flag, path);
         return paths;
     }
@@ -136,13 +125,5 @@ public final class FilerAccess {
     private static String checked(String flag, String path) throws InvalidArgumentsException {
         if (path.startsWith("/")) return path;
         throw new InvalidArgumentsException("-" + flag + ": path must start with /, got \"" + path + "\"");
-    }
-
-    /** Splits a comma-separated flag value and trims each item. */
-    public static List<String> list(FlagValues flags, String flag) {
-        return Arrays.stream(flags.text(flag).split(","))
-                .map(String::strip)
-                .filter(item -> !item.isEmpty())
-                .toList();
     }
 }

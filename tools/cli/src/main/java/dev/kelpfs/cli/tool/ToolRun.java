@@ -6,6 +6,8 @@ import dev.kelpfs.cli.command.FlagWarnings;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.core.IoErrorText;
+import dev.kelpfs.core.config.ConfigurationException;
+import dev.kelpfs.core.tls.ClientTls;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -59,5 +61,14 @@ public final class ToolRun {
 
     private PrintStream err() {
         return invocation.context().err();
+    }
+
+    /** Returns the client TLS settings of security.toml, and prints the file's warnings. */
+    public ClientTls tls() throws IOException {
+        try {
+            return ClusterAccess.tls(invocation, this::printMessage);
+        } catch (ConfigurationException e) {
+            throw new IOException(e.getMessage(), e);
+        }
     }
 }

@@ -2,15 +2,14 @@ package dev.kelpfs.console.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.core.Hashes;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -109,21 +108,11 @@ record SessionCookie(String value) {
     }
 
     private static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("SHA-256 is required on every Java platform", e);
-        }
+        return Hashes.sha256().digest(text.getBytes(UTF_8));
     }
 
     private static byte[] hmac(String key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key.getBytes(UTF_8), "HmacSHA256"));
-            return mac.doFinal(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("HmacSHA256 is required on every Java platform", e);
-        }
+        return Hashes.hmacSha256(key.getBytes(UTF_8), text.getBytes(UTF_8));
     }
 
     /** Omits the secret, to keep it out of logs. */

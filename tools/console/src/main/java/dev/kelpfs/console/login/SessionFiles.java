@@ -3,11 +3,11 @@ package dev.kelpfs.console.login;
 import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.admin.audit.ConsoleSession;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -75,8 +75,7 @@ final class SessionFiles {
                             : String.valueOf(requireNonNull(e.getCause()).getMessage()),
                     e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the filer");
+            throw Interrupts.asIoException("interrupted while waiting for the filer");
         }
     }
 

@@ -102,9 +102,7 @@ public final class ClusterRepairsCommand {
                             .setSeconds(Math.clamp(run.flags().duration("for").toSeconds(), 0, Integer.MAX_VALUE)))
                     .build();
         }
-        long speed = run.flags().integer("MBps");
-        if (speed < 0 || speed > MAX_MEBIBYTES)
-            throw new CommandException("-MBps must be between 0 and " + MAX_MEBIBYTES + ", got " + speed);
+        long speed = run.flags().integer("MBps", 0, MAX_MEBIBYTES, CommandException::new);
         return request.setBytesPerSecond(speed << MEBI_SHIFT).build();
     }
 

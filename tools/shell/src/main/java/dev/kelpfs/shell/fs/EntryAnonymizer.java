@@ -1,14 +1,12 @@
 package dev.kelpfs.shell.fs;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.core.Hashes;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.random.RandomGenerator;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Anonymizes entries so that they can be shared with third parties for debugging. File names are replaced with keyed
@@ -16,14 +14,13 @@ import javax.crypto.spec.SecretKeySpec;
  * names are kept. Identical names map to the same replacement, and distinct names stay distinct.
  */
 final class EntryAnonymizer {
-    private static final String ALGORITHM = "HmacSHA256";
     private static final int RADIX = 36;
     /** Minimum length of an anonymized name, to avoid collisions. */
     private static final int MIN_CHARACTERS = 12;
 
     private static final int KEY_BYTES = 32;
 
-    private final SecretKeySpec key;
+    private final byte[] key = new byte[KEY_BYTES];
 
     /**
      * Creates an anonymizer with a fresh key.
@@ -31,9 +28,7 @@ final class EntryAnonymizer {
      * @param random must be cryptographically secure
      */
     EntryAnonymizer(RandomGenerator random) {
-        byte[] bytes = new byte[KEY_BYTES];
-        random.nextBytes(bytes);
-        this.key = new SecretKeySpec(bytes, ALGORITHM);
+        random.nextBytes(key);
     }
 
     Entry anonymize(Entry entry) {
@@ -61,18 +56,8 @@ final class EntryAnonymizer {
     private String name(String name) {
         int dot = name.lastIndexOf('.');
         String extension = dot > 0 ? name.substring(dot) : "";
-        String text = new BigInteger(1, digest(name)).toString(RADIX);
+        String text = new BigInteger(1, Hashes.hmacSha256(key, name.getBytes(StandardCharsets.UTF_8))).toString(RADIX);
         int length = Math.clamp(name.length() - extension.length(), MIN_CHARACTERS, text.length());
         return text.substring(0, length) + extension;
-    }
-
-    private byte[] digest(String name) {
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
-            return mac.doFinal(name.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(ALGORITHM + " is not available in this Java runtime", e);
-        }
     }
 }

@@ -172,10 +172,7 @@ public final class MetadataCommands {
 
     private static void load(CommandRun run) throws CommandException, IOException {
         if (run.arguments().size() != 1) throw new CommandException("expected one argument: the metadata file");
-        long concurrency = run.flags().integer("concurrency");
-        if (concurrency < 1 || concurrency > MAX_CONCURRENT) {
-            throw new CommandException("-concurrency must be between 1 and " + MAX_CONCURRENT + ", got " + concurrency);
-        }
+        long concurrency = run.flags().integer("concurrency", 1, MAX_CONCURRENT, CommandException::new);
         new EntryLoader(run, (int) concurrency)
                 .load(LocalPath.of(run.arguments().getFirst()), run.flags().text("dirPrefix"));
     }

@@ -13,7 +13,6 @@ import dev.kelpfs.wire.iam.Credential;
 import dev.kelpfs.wire.iam.Identity;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -128,7 +127,7 @@ public final class ConfigureCommand {
         Set<String> actions = new LinkedHashSet<>(user.getActionsList());
         actions.addAll(actions(flags));
         Set<String> policies = new LinkedHashSet<>(user.getPolicyNamesList());
-        for (String policy : items(flags.text("policies"))) {
+        for (String policy : flags.list("policies")) {
             files.require(RecordKind.POLICIES, policy);
             policies.add(policy);
         }
@@ -144,7 +143,7 @@ public final class ConfigureCommand {
         List<String> actions = new ArrayList<>(user.getActionsList());
         actions.removeAll(actions(flags));
         List<String> policies = new ArrayList<>(user.getPolicyNamesList());
-        policies.removeAll(items(flags.text("policies")));
+        policies.removeAll(flags.list("policies"));
         user.clearActions().addAllActions(actions).clearPolicyNames().addAllPolicyNames(policies);
         removeKey(user, flags.text("access_key"));
     }
@@ -157,9 +156,9 @@ public final class ConfigureCommand {
     }
 
     private static List<String> actions(FlagValues flags) throws CommandException {
-        List<String> buckets = items(flags.text("buckets"));
+        List<String> buckets = flags.list("buckets");
         List<String> actions = new ArrayList<>();
-        for (String action : items(flags.text("actions"))) {
+        for (String action : flags.list("actions")) {
             if (!ACTIONS.contains(action.split(":", 2)[0])) {
                 throw new CommandException("unknown action " + action + "; valid actions: "
                         + String.join(", ", ACTIONS.stream().sorted().toList()));
@@ -168,13 +167,6 @@ public final class ConfigureCommand {
             else buckets.forEach(bucket -> actions.add(action + ":" + bucket));
         }
         return actions;
-    }
-
-    private static List<String> items(String list) {
-        return Arrays.stream(list.split(","))
-                .map(String::strip)
-                .filter(item -> !item.isEmpty())
-                .toList();
     }
 
     private static String text(Identity user) throws IOException {

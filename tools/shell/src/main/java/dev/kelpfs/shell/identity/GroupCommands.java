@@ -18,7 +18,6 @@ import dev.kelpfs.wire.iam.Policy;
 import dev.kelpfs.wire.iam.S3ApiConfiguration;
 import dev.kelpfs.wire.iam.ServiceAccount;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -131,9 +130,7 @@ public final class GroupCommands {
     private static void create(CommandRun run, IdentityChanges files) throws CommandException, IOException {
         String name = run.required("name");
 
-        List<String> policies = Arrays.stream(run.flags().text("policies").split(","))
-                .filter(item -> !item.isBlank())
-                .toList();
+        List<String> policies = run.flags().list("policies");
         for (String policy : policies) {
             files.require(RecordKind.POLICIES, policy);
         }
@@ -179,9 +176,7 @@ public final class GroupCommands {
     private static void createAccount(CommandRun run, IdentityChanges files, String id, Credential key)
             throws CommandException, IOException {
         Identity user = files.require(RecordKind.USERS, run.required("user"));
-        List<String> actions = Arrays.stream(run.flags().text("actions").split(","))
-                .filter(item -> !item.isBlank())
-                .toList();
+        List<String> actions = run.flags().list("actions");
         for (String action : actions) {
             if (!SERVICE_ACTIONS.contains(action))
                 throw new CommandException("-actions must be a subset of " + SERVICE_ACTIONS + ", got " + action);

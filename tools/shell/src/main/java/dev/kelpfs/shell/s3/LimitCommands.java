@@ -17,7 +17,6 @@ import dev.kelpfs.wire.s3.S3CircuitBreakerConfig;
 import dev.kelpfs.wire.s3.S3CircuitBreakerOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -171,7 +170,7 @@ public final class LimitCommands {
         if (current.length > 0)
             JsonFormat.parser().ignoringUnknownFields().merge(new String(current, StandardCharsets.UTF_8), limits);
         boolean isGlobal = run.flags().isOn("global");
-        List<String> buckets = items(run.flags().text("buckets"));
+        List<String> buckets = run.flags().list("buckets");
         boolean deletes = run.flags().isOn("delete");
         if (deletes && !isGlobal && buckets.isEmpty()) limits.clear();
         if (isGlobal && deletes && !run.flags().isExplicitlySet("actions")) limits.clearGlobal();
@@ -198,8 +197,8 @@ public final class LimitCommands {
             throws CommandException {
         if (run.flags().isOn("disable"))
             return old.toBuilder().setEnabled(false).build();
-        List<String> actions = items(run.flags().text("actions"));
-        List<String> values = items(run.flags().text("values"));
+        List<String> actions = run.flags().list("actions");
+        List<String> values = run.flags().list("values");
         String type = run.flags().text("type");
         if (!type.equals("Count") && !type.equals("MB"))
             throw new CommandException("-type must be Count or MB, got " + type);
@@ -225,12 +224,5 @@ public final class LimitCommands {
         if (!text.matches("[1-9][0-9]{0,11}"))
             throw new CommandException("-values must be positive integers, got " + text);
         return type.equals("MB") ? Long.parseLong(text) << 20 : Long.parseLong(text);
-    }
-
-    private static List<String> items(String list) {
-        return Arrays.stream(list.split(","))
-                .map(String::strip)
-                .filter(item -> !item.isEmpty())
-                .toList();
     }
 }

@@ -211,9 +211,7 @@ public final class VolumeCommands {
 
     private static void grow(CommandRun run) throws CommandException, ServerCallException {
         String collection = run.required("collection");
-        long count = run.flags().integer("count");
-        if (count < 1 || count > MAX_VOLUMES)
-            throw new CommandException("-count must be between 1 and " + MAX_VOLUMES + ", got " + count);
+        long count = run.flags().integer("count", 1, MAX_VOLUMES, CommandException::new);
         MasterRpc masters = run.admin().masters();
         ClusterView before = masters.cluster();
         ReplicatedVolume template = before.volumes().stream()
@@ -324,10 +322,7 @@ public final class VolumeCommands {
     }
 
     private static int number(CommandRun run, String flag) throws CommandException {
-        long number = run.flags().integer(flag);
-        if (number < 1 || number > MAX_CONCURRENT) {
-            throw new CommandException("-" + flag + " must be between 1 and " + MAX_CONCURRENT + ", got " + number);
-        }
+        long number = run.flags().integer(flag, 1, MAX_CONCURRENT, CommandException::new);
         return (int) number;
     }
 

@@ -76,10 +76,9 @@ final class VolumeConfigureReplicationCommand {
     }
 
     private static String replication(CommandRun run) throws CommandException {
-        try {
-            return ReplicaPlacement.parse(run.required("replication")).toString();
-        } catch (IllegalArgumentException e) {
-            throw new CommandException("-replication: " + e.getMessage());
-        }
+        run.required("replication");
+        return run.flags()
+                .parse("replication", ReplicaPlacement::parse, CommandException::new)
+                .toString();
     }
 }

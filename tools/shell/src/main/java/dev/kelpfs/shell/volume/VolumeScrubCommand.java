@@ -41,11 +41,7 @@ final class VolumeScrubCommand {
 
     private static void run(CommandRun run) throws CommandException, ServerCallException, InterruptedException {
         boolean json = run.wantsJson();
-        long parallelServers = run.flags().integer("maxParallelization");
-        if (parallelServers < 1 || parallelServers > MAX_CONCURRENT) {
-            throw new CommandException(
-                    "-maxParallelization must be between 1 and " + MAX_CONCURRENT + ", got " + parallelServers);
-        }
+        long parallelServers = run.flags().integer("maxParallelization", 1, MAX_CONCURRENT, CommandException::new);
         ScrubVolumeRequest request = ScrubVolumeRequest.newBuilder()
                 .setMode(mode(run.flags().text("mode")))
                 .setMarkBrokenVolumesReadonly(run.flags().isOn("markBrokenReadonly"))

@@ -2,6 +2,7 @@ package dev.kelpfs.namespace.store.external;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.core.Md5;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.Row;
@@ -11,8 +12,6 @@ import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -165,11 +164,7 @@ final class LevelDbRows implements FilerStore {
     }
 
     private static byte[] hash(String path) {
-        try {
-            return MessageDigest.getInstance("MD5").digest(path.getBytes(UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("MD5 is not available", e);
-        }
+        return Md5.of(path.getBytes(UTF_8));
     }
 
     @Override

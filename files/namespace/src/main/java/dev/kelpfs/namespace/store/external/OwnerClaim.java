@@ -70,11 +70,7 @@ record OwnerClaim(String name, String value) {
     /** Returns the filer's address, or empty if it does not advertise one. */
     Optional<ServerAddress> address() {
         String[] parts = value.split(" ", -1);
-        try {
-            return parts.length < 3 ? Optional.empty() : Optional.of(ServerAddress.parse(parts[2]));
-        } catch (IllegalArgumentException e) {
-            return Optional.empty();
-        }
+        return parts.length < 3 ? Optional.empty() : ServerAddress.tryParse(parts[2]);
     }
 
     RowChange put() {

@@ -1,11 +1,11 @@
 package dev.kelpfs.namespace.store.external;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.filerstore.FilerStore;
 import dev.kelpfs.filerstore.RowChange;
 import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -135,12 +135,7 @@ final class OwnerLease {
     }
 
     private static void pause(StoreOwner self) throws IOException {
-        try {
-            self.ticker().sleep(POLL_INTERVAL);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for the metadata store");
-        }
+        Interrupts.sleep(self.ticker(), POLL_INTERVAL, "interrupted while waiting for the metadata store");
     }
 
     /** Renews the lease, or ends it if another filer has taken over. Call this every {@link #RENEWAL_INTERVAL}. */
