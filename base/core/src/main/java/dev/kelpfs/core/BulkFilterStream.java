@@ -15,4 +15,7 @@ public abstract class BulkFilterStream extends FilterInputStream {
     public final int read() throws IOException {
         return BulkInputStream.readOne(this);
     }
+
+    @Override
+    public abstract int read(byte[] target, int offset, int length) throws IOException;
 }

@@ -48,7 +48,7 @@ public final class ByteRate {
 
             @Override
             public int read(byte[] into, int offset, int length) throws IOException {
-                int bytes = super.read(into, offset, length);
+                int bytes = in.read(into, offset, length);
                 if (bytes > 0) count(bytes);
                 return bytes;
             }

@@ -98,7 +98,7 @@ final class MeteredMessages {
 
         @Override
         public int read(byte[] target, int offset, int length) throws IOException {
-            int count = super.read(target, offset, length);
+            int count = in.read(target, offset, length);
             if (count <= 0) return count;
             estimator.read(target, offset, count);
             call.inboundObjects(estimator.bytes());

@@ -53,7 +53,7 @@ public final class ObjectUpload {
         @Override
         public int read(byte[] bytes, int from, int count) throws IOException {
             try {
-                return super.read(bytes, from, count);
+                return in.read(bytes, from, count);
             } catch (IOException e) {
                 throw recordFailure(e);
             }

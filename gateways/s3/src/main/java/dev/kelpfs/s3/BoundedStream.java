@@ -19,7 +19,7 @@ final class BoundedStream extends BulkFilterStream {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-        int count = super.read(target, offset, length);
+        int count = in.read(target, offset, length);
         if (count < 0 && bytes < minBytes) {
             throw S3Error.ENTITY_TOO_SMALL
                     .failure("the POST policy requires at least " + minBytes + " bytes")

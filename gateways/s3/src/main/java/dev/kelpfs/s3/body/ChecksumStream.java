@@ -60,7 +60,7 @@ public final class ChecksumStream extends BulkFilterStream {
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-        int count = super.read(target, offset, length);
+        int count = in.read(target, offset, length);
         if (count > 0) {
             sum.ifPresent(each -> each.update(target, offset, count));
         } else if (count < 0 && checksum.isEmpty() && sum.isPresent()) {

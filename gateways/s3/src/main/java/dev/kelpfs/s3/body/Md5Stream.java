@@ -32,7 +32,7 @@ final class Md5Stream extends BulkFilterStream {
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
         if (ended) return -1;
-        int count = super.read(target, offset, length);
+        int count = in.read(target, offset, length);
         if (count >= 0) {
             actual.update(target, offset, count);
             return count;

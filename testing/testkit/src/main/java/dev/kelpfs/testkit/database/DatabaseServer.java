@@ -60,8 +60,8 @@ public abstract class DatabaseServer implements AutoCloseable {
         return server;
     }
 
-    /** Skips the calling test. The reason is printed, because Maven reports nothing when a whole class is skipped. */
-    static <T> T skip(String reason) {
+    /** Skips the calling test instead of returning a program. The reason is printed, because Maven reports nothing when a whole class is skipped. */
+    static Path skip(String reason) {
         System.out.println(reason);
         return Assumptions.abort(reason);
     }
