@@ -26,6 +26,11 @@ public final class EntryMode {
         return (entry.getAttributes().getFileMode() & DIRECTORY) != 0;
     }
 
+    /** Returns whether the entry is neither a directory, a symbolic link nor a special file. */
+    public static boolean isRegularFile(Entry entry) {
+        return kind(entry.getAttributes().getFileMode()) == '-';
+    }
+
     /** Formats a mode like {@code ls -l}, for example {@code drwxr-xr-x}. */
     public static String text(int mode) {
         StringBuilder text = new StringBuilder(10).append(kind(mode));

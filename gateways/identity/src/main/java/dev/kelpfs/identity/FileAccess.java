@@ -120,6 +120,7 @@ public final class FileAccess {
             case "aws:useragent" ->
                 caller.header.apply("user-agent").map(List::of).orElse(List.of());
             case "aws:referer" -> caller.header.apply("referer").map(List::of).orElse(List.of());
+            case "s3:delimiter" -> action.isListing() ? List.of("/") : List.of();
             case "s3:prefix" -> action.isListing() ? List.of(action.key()) : List.of();
             default -> List.of();
         });

@@ -22,6 +22,7 @@ import org.apache.sshd.server.channel.ChannelSession;
 import org.apache.sshd.server.command.Command;
 import org.apache.sshd.sftp.common.SftpConstants;
 import org.apache.sshd.sftp.common.SftpHelper;
+import org.apache.sshd.sftp.server.DirectoryHandle;
 import org.apache.sshd.sftp.server.FileHandle;
 import org.apache.sshd.sftp.server.Handle;
 import org.apache.sshd.sftp.server.SftpFileSystemAccessor;
@@ -106,6 +107,22 @@ final class TreeSubsystem extends SftpSubsystem {
     protected NavigableMap<String, Object> getAttributes(Path file, int flags, LinkOption... options)
             throws IOException {
         return KelpFileSystem.attributes(file, options);
+    }
+
+    /** Describes {@code ..} like the directory itself, because a user may list a directory whose parent is hidden. */
+    @Override
+    protected void writeDirEntry(
+            int id,
+            DirectoryHandle directory,
+            Map<String, Path> entries,
+            Buffer buffer,
+            int index,
+            Path file,
+            String name,
+            LinkOption... options)
+            throws IOException {
+        super.writeDirEntry(
+                id, directory, entries, buffer, index, name.equals("..") ? directory.getFile() : file, name, options);
     }
 
     @Override

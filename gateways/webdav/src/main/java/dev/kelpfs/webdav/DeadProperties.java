@@ -3,6 +3,7 @@ package dev.kelpfs.webdav;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.wire.filer.Entry;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,13 @@ final class DeadProperties {
             }
         });
         return found;
+    }
+
+    /** Returns the stored form of an entry's dead properties, and of the extended attributes that were set on a mount. */
+    static Map<String, ByteString> withExtendedAttributes(Entry entry) {
+        Map<String, ByteString> kept = new HashMap<>(entry.getExtendedMap());
+        kept.keySet().removeIf(key -> !key.startsWith(PREFIX) && !key.startsWith("xattr-"));
+        return kept;
     }
 
     static Optional<String> find(Entry entry, XmlName name) {

@@ -2,19 +2,19 @@ package dev.kelpfs.webdav;
 
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.fs.NewEntries;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.webdav.DavCall.Depth;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** Handles MKCOL and DELETE. */
 record Directories(DavTree tree) {
-    private static final int DIRECTORY_MODE = EntryMode.DIRECTORY | 0755;
+    static final int MODE = EntryMode.DIRECTORY | 0755;
 
     Response create(DavCall call) throws IOException {
         EntryPath path = call.path();
@@ -25,23 +25,10 @@ record Directories(DavTree tree) {
                 throw new HttpException(405, path + " already exists");
             tree.requireParent(path);
             tree.locks().read().requireNameUnlocked(path, call.submitted());
-            changes.put(path, directory(path, tree.clock().instant()));
+            changes.put(path, NewEntries.of(MODE, tree.clock().instant()).build());
             return path;
         });
         return Response.of(201);
-    }
-
-    static Entry directory(EntryPath path, Instant now) {
-        return Entry.newBuilder()
-                .setName(path.name())
-                .setIsDirectory(true)
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(DIRECTORY_MODE)
-                        .setMtime(now.getEpochSecond())
-                        .setMtimeNs(now.getNano())
-                        .setCrtime(now.getEpochSecond())
-                        .setCtime(now.getEpochSecond()))
-                .build();
     }
 
     Response delete(DavCall call) throws IOException {
@@ -53,7 +40,7 @@ record Directories(DavTree tree) {
         tree.requireTreeAllowed(call, Use.DELETE, path);
         tree.files().change(List.of(path), changes -> {
             Entry entry = changes.find(path).orElseThrow(() -> new HttpException(404, path + " does not exist"));
-            DavTree.requirePreconditions(call.request(), java.util.Optional.of(entry));
+            DavTree.requirePreconditions(call.request(), Optional.of(entry));
             tree.locks().read().requireTreeUnlocked(path, call.submitted());
             changes.delete(path);
             return path;

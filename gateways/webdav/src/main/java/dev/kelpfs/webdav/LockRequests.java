@@ -1,6 +1,7 @@
 package dev.kelpfs.webdav;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.fs.NewEntries;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.FileAccess.Use;
@@ -33,7 +34,8 @@ record LockRequests(DavTree tree, RandomGenerator random) {
         Depth depth = call.depth(Depth.INFINITY);
         if (depth == Depth.ONE) throw new HttpException(400, "LOCK requires Depth: 0 or infinity");
         tree.requireParent(path);
-        Entry empty = PutRequests.empty(path, tree.clock().instant());
+        Entry empty =
+                NewEntries.of(PutRequests.FILE_MODE, tree.clock().instant()).build();
         Granted granted = tree.locks()
                 .grant(
                         new LockRequest(path, depth == Depth.INFINITY, document, seconds, call.submitted(), empty),

@@ -1,10 +1,10 @@
 package dev.kelpfs.webdav;
 
 import dev.kelpfs.chunks.WriteSpec;
-import dev.kelpfs.chunks.WrittenContent;
-import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.fs.NewEntries;
+import dev.kelpfs.fs.WholeFiles;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
@@ -14,9 +14,6 @@ import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
-import java.io.InputStream;
-import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -24,19 +21,10 @@ import java.util.Optional;
  * aborted, or rejected by a precondition or a lock, changes nothing.
  */
 record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
-    private static final int FILE_MODE = 0644;
+    static final int FILE_MODE = 0644;
     private static final int DIRECTORY = 405;
     private static final int CREATED = 201;
     private static final int REPLACED = 204;
-
-    /**
-     * Validates the entry being replaced and builds the new one with its modification time. Runs while the path is
-     * locked.
-     */
-    @FunctionalInterface
-    interface Replacement {
-        Entry.Builder of(Optional<Entry> current) throws IOException;
-    }
 
     Response put(DavCall call) throws IOException {
         Request request = call.request();
@@ -51,15 +39,21 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         // Reject early, before the content is uploaded.
         requireReplaceable(call, tree.files().find(path));
         boolean[] isNew = new boolean[1];
-        Entry stored = store(path, new BodyInputStream(request.body()), request.contentLength(), type, current -> {
-            requireReplaceable(call, current);
-            isNew[0] = current.isEmpty();
-            Entry.Builder entry = ContentAttributes.remove(current.orElseGet(Entry::getDefaultInstance).toBuilder());
-            entry.getAttributesBuilder().setMime(type);
-            Instant time = modified.map(Instant::ofEpochSecond).orElseGet(tree.clock()::instant);
-            entry.getAttributesBuilder().setMtime(time.getEpochSecond()).setMtimeNs(time.getNano());
-            return entry;
-        });
+        Entry stored = WholeFiles.write(
+                tree.files(),
+                path,
+                new BodyInputStream(request.body()),
+                spec(type, request.contentLength()),
+                current -> {
+                    requireReplaceable(call, current);
+                    isNew[0] = current.isEmpty();
+                    Entry.Builder entry = NewEntries.of(FILE_MODE, tree.clock().instant());
+                    current.filter(EntryMode::isRegularFile).ifPresent(old -> inherit(old, entry));
+                    entry.getAttributesBuilder().setMime(type);
+                    modified.ifPresent(seconds ->
+                            entry.getAttributesBuilder().setMtime(seconds).setMtimeNs(0));
+                    return entry;
+                });
         Response response = Response.of(isNew[0] ? CREATED : REPLACED).header("ETag", DavTree.tag(stored));
         return modified.isPresent() ? response.header("X-OC-MTime", "accepted") : response;
     }
@@ -74,58 +68,23 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
         else locks.requireNameUnlocked(call.path(), call.submitted());
     }
 
-    /**
-     * Stores content and atomically commits it to a file.
-     *
-     * @param bytes content length, or -1 if unknown
-     */
-    Entry store(EntryPath path, InputStream content, long bytes, String type, Replacement replacement)
-            throws IOException {
-        WriteSpec spec = WriteSpec.of(type, bytes).placed(storage.place()).withChunksOf(storage.chunkBytes());
-        return tree.files()
-                .write(
-                        path,
-                        content,
-                        spec,
-                        written -> written,
-                        written -> tree.files().change(List.of(path), changes -> {
-                            Optional<Entry> current = changes.find(path);
-                            Entry.Builder entry = replacement
-                                    .of(current)
-                                    .setName(path.name())
-                                    .clearChunks()
-                                    .clearContent()
-                                    .clearRemoteEntry()
-                                    .addAllChunks(written.chunks());
-                            complete(entry.getAttributesBuilder(), current, written);
-                            Entry committed = entry.build();
-                            changes.put(path, committed);
-                            return committed;
-                        }));
+    /** Keeps what belongs to a file rather than to its content: owner, permissions, other names and properties. */
+    private static void inherit(Entry old, Entry.Builder entry) {
+        FuseAttributes attributes = old.getAttributes();
+        entry.setHardLinkId(old.getHardLinkId())
+                .setHardLinkCounter(old.getHardLinkCounter())
+                .putAllExtended(DeadProperties.withExtendedAttributes(old));
+        entry.getAttributesBuilder()
+                .setUid(attributes.getUid())
+                .setGid(attributes.getGid())
+                .setUserName(attributes.getUserName())
+                .addAllGroupName(attributes.getGroupNameList());
+        if (attributes.getFileMode() != 0) entry.getAttributesBuilder().setFileMode(attributes.getFileMode());
     }
 
-    private void complete(FuseAttributes.Builder attributes, Optional<Entry> current, WrittenContent data) {
-        Instant now = tree.clock().instant();
-        attributes
-                .setCtime(now.getEpochSecond())
-                .setCtimeNs(now.getNano())
-                .setFileSize(data.bytes())
-                .setMd5(data.md5());
-        if (current.isEmpty() || attributes.getCrtime() == 0) attributes.setCrtime(now.getEpochSecond());
-        if (current.isEmpty() || attributes.getFileMode() == 0) attributes.setFileMode(FILE_MODE);
-    }
-
-    /** Creates an entry for an empty file. */
-    static Entry empty(EntryPath path, Instant now) {
-        return Entry.newBuilder()
-                .setName(path.name())
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(FILE_MODE)
-                        .setMtime(now.getEpochSecond())
-                        .setMtimeNs(now.getNano())
-                        .setCrtime(now.getEpochSecond())
-                        .setCtime(now.getEpochSecond()))
-                .build();
+    /** Returns how to store content whose length is {@code bytes}, or unknown if that is -1. */
+    WriteSpec spec(String type, long bytes) {
+        return WriteSpec.of(type, bytes).placed(storage.place()).withChunksOf(storage.chunkBytes());
     }
 
     /** Returns the modification time that sync clients supply, in seconds since the epoch. */

@@ -1,15 +1,19 @@
 package dev.kelpfs.webdav;
 
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.LockAttributes;
+import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.Listing;
+import dev.kelpfs.fs.NewEntries;
+import dev.kelpfs.fs.WholeFiles;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.FileAccess.Use;
 import dev.kelpfs.webdav.DavCall.Depth;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HexFormat;
@@ -37,7 +41,12 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         boolean isReplaced = checkDestination(call, from, to);
         if (EntryMode.isDirectory(source)) tree.requireNewPathsAllowed(call, from, to);
         tree.locks().read().requireTreeUnlocked(from, call.submitted());
-        moveEntry(from, source, to, isReplaced);
+        try {
+            moveEntry(from, source, to, isReplaced);
+        } catch (FilerException e) {
+            if (e.reason() != FilerException.Reason.CROSS_BUCKET) throw e;
+            moveByCopying(call, from, source, to, isReplaced);
+        }
         tree.locks().removeBelow(from);
         return Response.of(isReplaced ? REPLACED : CREATED);
     }
@@ -52,19 +61,40 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         else tree.requireAllowed(call, Use.READ, from);
         DavTree.requirePreconditions(call.request(), Optional.of(source));
         boolean isReplaced = checkDestination(call, from, to);
-        boolean isFile = !EntryMode.isDirectory(source)
-                && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
-        if (isFile) copyFile(from, source, to);
-        else copyTree(call, from, source, to, isReplaced, depth == Depth.INFINITY);
+        copyEntry(call, from, source, to, isReplaced, depth == Depth.INFINITY);
         return Response.of(isReplaced ? REPLACED : CREATED);
     }
 
+    /** Moves across a bucket boundary, which no rename can. Clients have no fallback of their own for that. */
+    private void moveByCopying(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isReplaced)
+            throws IOException {
+        EntryPath buckets = tree.files().buckets();
+        // A copy would lose the settings and the old versions.
+        if (EntryMode.isDirectory(source) && (from.isIn(buckets) || from.equals(buckets) || buckets.isBelow(from)))
+            throw new HttpException(403, "buckets cannot be moved or renamed: " + from);
+        copyEntry(call, from, source, to, isReplaced, true);
+        deleteCopies(to, from);
+        if (tree.files().find(from).isPresent())
+            throw new HttpException(
+                    409, from + " was copied to " + to + ", but what changed in it meanwhile was not moved");
+    }
+
+    /** Returns whether one step suffices, because neither the source nor the destination is a directory. */
+    private boolean replacesAtomically(Entry source, EntryPath to) throws IOException {
+        return !EntryMode.isDirectory(source)
+                && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
+    }
+
     /**
-     * Copies a directory, or a file over a directory. Each file is written directly to its final path, because the path
+     * Copies an entry. Each file is written directly to its final path, because the path
      * rules there may forbid a later rename.
      */
-    private void copyTree(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isReplaced, boolean isDeep)
+    private void copyEntry(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isReplaced, boolean isDeep)
             throws IOException {
+        if (replacesAtomically(source, to)) {
+            copy(call, from, source, to, false);
+            return;
+        }
         EntryPath old = temporarySibling(to);
         if (isReplaced) tree.files().rename(to, old);
         try {
@@ -86,7 +116,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     }
 
     /**
-     * Deletes the entries created by a failed copy. Entries that other clients stored there in the meantime are kept.
+     * Deletes the entries at {@code to} that have a copy at {@code from}. What other clients stored there meanwhile is
+     * kept.
      */
     private void deleteCopies(EntryPath from, EntryPath to) throws IOException {
         Optional<Entry> source = tree.files().find(from);
@@ -149,9 +180,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
      * first.
      */
     private void moveEntry(EntryPath from, Entry source, EntryPath to, boolean isReplaced) throws IOException {
-        boolean isFile = !EntryMode.isDirectory(source)
-                && tree.files().find(to).filter(EntryMode::isDirectory).isEmpty();
-        if (!isReplaced || isFile) {
+        if (!isReplaced || replacesAtomically(source, to)) {
             tree.files().rename(from, to);
             return;
         }
@@ -182,13 +211,22 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
 
     private void copy(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isDeep) throws IOException {
         tree.requireAllowed(call, EntryMode.isDirectory(source) ? Use.MAKE_DIRECTORY : Use.WRITE, to);
-        if (!EntryMode.isDirectory(source)) {
-            copyFile(from, source, to);
+        Entry copy = withoutContent(source);
+        if (EntryMode.isRegularFile(source)) {
+            Entry local = tree.files().readable(from, source);
+            long bytes = EntryContent.size(local);
+            try (InputStream content = tree.files().open(local, 0, bytes)) {
+                WholeFiles.write(
+                        tree.files(),
+                        to,
+                        content,
+                        uploads.spec(source.getAttributes().getMime(), bytes),
+                        _ -> copy.toBuilder());
+            }
             return;
         }
         tree.files().change(List.of(to), changes -> {
-            Entry.Builder directory = Directories.directory(to, tree.clock().instant()).toBuilder();
-            changes.put(to, directory.putAllExtended(source.getExtendedMap()).build());
+            changes.put(to, copy);
             return to;
         });
         if (!isDeep) return;
@@ -199,20 +237,22 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
         }
     }
 
-    private void copyFile(EntryPath from, Entry source, EntryPath to) throws IOException {
-        Reads.requireReadable(from, source);
-        Entry local = tree.files().fetch(from, source);
-        long bytes = EntryContent.size(local);
-        try (InputStream content = tree.files().open(local, 0, bytes)) {
-            uploads.store(to, content, bytes, source.getAttributes().getMime(), _ -> {
-                Entry.Builder copy = Entry.newBuilder().putAllExtended(source.getExtendedMap());
-                LockAttributes.ALL.forEach(copy::removeExtended);
-                copy.getAttributesBuilder()
-                        .setMime(source.getAttributes().getMime())
-                        .setMtime(source.getAttributes().getMtime())
-                        .setMtimeNs(source.getAttributes().getMtimeNs());
-                return copy;
-            });
-        }
+    /** Returns the entry of a copy. A symbolic link is copied as a link, and a special file as its like. */
+    private Entry withoutContent(Entry source) {
+        FuseAttributes original = source.getAttributes();
+        int mode = EntryMode.isRegularFile(source)
+                ? PutRequests.FILE_MODE
+                : EntryMode.isDirectory(source) ? Directories.MODE : original.getFileMode();
+        Entry.Builder copy = NewEntries.of(mode, tree.clock().instant());
+        if (EntryMode.isDirectory(source))
+            return copy.putAllExtended(DeadProperties.withExtendedAttributes(source))
+                    .build();
+        copy.getAttributesBuilder()
+                .setMime(original.getMime())
+                .setMtime(original.getMtime())
+                .setMtimeNs(original.getMtimeNs())
+                .setSymlinkTarget(original.getSymlinkTarget())
+                .setRdev(original.getRdev());
+        return copy.putAllExtended(ContentAttributes.ofCopy(source)).build();
     }
 }

@@ -75,7 +75,7 @@ record UrlPaths(EntryPath root) {
     private EntryPath entry(String path) {
         try {
             EntryPath relative = EntryPath.parse(path);
-            return root.isRoot() ? relative : relative.isRoot() ? root : EntryPath.parse(root.toString() + relative);
+            return root.isRoot() ? relative : EntryPath.parse(root.toString() + relative);
         } catch (EntryPathException e) {
             throw new HttpException(400, String.valueOf(e.getMessage()));
         }
@@ -83,10 +83,7 @@ record UrlPaths(EntryPath root) {
 
     /** Returns the encoded URL path, with a trailing slash for a directory. */
     String url(EntryPath path, boolean isDirectory) {
-        String relative = root.isRoot()
-                ? path.toString()
-                : path.toString().substring(root.toString().length());
-        String encoded = PercentCoding.encodePath(relative);
+        String encoded = PercentCoding.encodePath((root.isRoot() ? path : path.moved(root, EntryPath.ROOT)).toString());
         return isDirectory && !encoded.endsWith("/") ? encoded + "/" : encoded;
     }
 }

@@ -15,6 +15,7 @@ import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.LocalFileTree;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.RemoteFileTree;
+import dev.kelpfs.fs.NewEntries;
 import dev.kelpfs.http.ErrorResponses;
 import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Routes;
@@ -136,7 +137,9 @@ public final class WebDavServer {
         if (root.isRoot() || tree.files().find(root).isPresent()) return;
         tree.files().change(List.of(root), changes -> {
             if (changes.find(root).isEmpty())
-                changes.put(root, Directories.directory(root, tree.clock().instant()));
+                changes.put(
+                        root,
+                        NewEntries.of(Directories.MODE, tree.clock().instant()).build());
             return root;
         });
     }

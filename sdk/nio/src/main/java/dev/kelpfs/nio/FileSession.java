@@ -7,7 +7,6 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.entry.EntryMode;
@@ -19,6 +18,7 @@ import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.fs.FileApi.Created;
+import dev.kelpfs.fs.WholeFiles;
 import dev.kelpfs.nio.FilePermissions.Use;
 import dev.kelpfs.nio.OpenFiles.Shared;
 import dev.kelpfs.nio.SymbolicLinks.ResolvedPath;
@@ -293,26 +293,15 @@ final class FileSession {
         try (KelpFileChannel source = open(path, Set.of(READ), -1)) {
             FuseAttributes attributes = attributes(path, true).getAttributes();
             Entry.Builder entry = target.newEntry(attributes.getFileMode());
-            ContentCommit.Preparation<Entry> preparation = written -> {
-                entry.getAttributesBuilder()
-                        .setMime(attributes.getMime())
-                        .setFileSize(written.bytes())
-                        .setMd5(written.md5());
-                return entry.addAllChunks(written.chunks()).build();
-            };
+            entry.getAttributesBuilder().setMime(attributes.getMime());
+            WriteSpec spec = WriteSpec.of(attributes.getMime(), -1);
             target.translated(
                     to,
-                    () -> target.files.write(
-                            to,
-                            Channels.newInputStream(source),
-                            WriteSpec.of(attributes.getMime(), -1),
-                            preparation,
-                            file -> target.files.change(List.of(to), changes -> {
-                                if (!replaces && changes.find(to).isPresent())
-                                    throw new FilerException(Reason.ALREADY_EXISTS, to + " already exists");
-                                changes.put(to, file);
-                                return file;
-                            })));
+                    () -> WholeFiles.write(target.files, to, Channels.newInputStream(source), spec, replaced -> {
+                        if (!replaces && replaced.isPresent())
+                            throw new FilerException(Reason.ALREADY_EXISTS, to + " already exists");
+                        return entry.clone();
+                    }));
         }
     }
 
