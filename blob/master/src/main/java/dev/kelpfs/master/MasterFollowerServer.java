@@ -2,7 +2,7 @@ package dev.kelpfs.master;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.token.TokenKey;
-import dev.kelpfs.master.followerserver.FollowerVolumeMap;
+import dev.kelpfs.master.follower.FollowerVolumeMap;
 import dev.kelpfs.master.http.MasterFollowerRoutes;
 import dev.kelpfs.master.rpc.MasterFollowerService;
 import dev.kelpfs.serving.RequestIdHeader;

@@ -1,9 +1,5 @@
 package dev.kelpfs.admin;
 
-import dev.kelpfs.admin.client.AdminLock;
-import dev.kelpfs.admin.client.CurrentFiler;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerRpc;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.ClientTls;

@@ -1,18 +1,17 @@
 package dev.kelpfs.cli;
 
 import dev.kelpfs.cli.benchmark.BenchmarkCommand;
-import dev.kelpfs.cli.cluster.ClusterBackupCommand;
-import dev.kelpfs.cli.cluster.ClusterRestoreCommand;
-import dev.kelpfs.cli.cluster.WhyCommand;
+import dev.kelpfs.cli.client.ClusterBackupCommand;
+import dev.kelpfs.cli.client.ClusterRestoreCommand;
+import dev.kelpfs.cli.client.DownloadCommand;
+import dev.kelpfs.cli.client.FilerCatCommand;
+import dev.kelpfs.cli.client.FilerCopyCommand;
+import dev.kelpfs.cli.client.FilerMetaTailCommand;
+import dev.kelpfs.cli.client.S3RewrapCommand;
+import dev.kelpfs.cli.client.UploadCommand;
+import dev.kelpfs.cli.client.WhyCommand;
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.completion.AutocompleteCommand;
-import dev.kelpfs.cli.completion.UninstallCommand;
-import dev.kelpfs.cli.filer.FilerCatCommand;
-import dev.kelpfs.cli.filer.FilerCopyCommand;
-import dev.kelpfs.cli.filer.FilerMetaTailCommand;
-import dev.kelpfs.cli.filer.S3RewrapCommand;
-import dev.kelpfs.cli.files.DownloadCommand;
-import dev.kelpfs.cli.files.UploadCommand;
+import dev.kelpfs.cli.command.VersionCommand;
 import dev.kelpfs.cli.mount.FuseCommand;
 import dev.kelpfs.cli.mount.MountCommand;
 import dev.kelpfs.cli.offline.BackupCommand;
@@ -41,7 +40,6 @@ import dev.kelpfs.cli.sync.FilerRemoteSyncCommand;
 import dev.kelpfs.cli.sync.FilerReplicateCommand;
 import dev.kelpfs.cli.sync.FilerSyncCommand;
 import dev.kelpfs.cli.sync.FilerSyncVerifyCommand;
-import dev.kelpfs.cli.version.VersionCommand;
 import java.util.List;
 
 /** All subcommands, in the order in which help lists them. Source: docs/protocol/command-line.md, Commands. */

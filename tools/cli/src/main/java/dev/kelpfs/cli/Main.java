@@ -8,7 +8,7 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.shell.progress.ProgressScreen;
+import dev.kelpfs.shell.command.ProgressScreen;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStream;

@@ -1,15 +1,15 @@
 package dev.kelpfs.cli;
 
 import dev.kelpfs.admin.Admin;
+import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.ConfigurationFiles;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.FlagWarnings;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
 import dev.kelpfs.cli.command.Terminals.Standard;
-import dev.kelpfs.cli.configuration.ConfigurationFiles;
-import dev.kelpfs.cli.tool.ClusterAccess;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;

@@ -7,6 +7,9 @@
  * is also the only one that wires the other modules together, using plain constructors in one file per subcommand.
  * Logic such as flag resolution and configuration validation lives in separate packages and is tested without starting
  * a process.
+ *
+ *
+ * <p>The shell completion scripts of {@code AutocompleteCommand} embed all commands and flags, so that completion does not start a JVM.
  */
 @NullMarked
 package dev.kelpfs.cli;

@@ -7,7 +7,7 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.memory.MemoryDisk;
-import dev.kelpfs.shell.progress.ProgressScreen;
+import dev.kelpfs.shell.command.ProgressScreen;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

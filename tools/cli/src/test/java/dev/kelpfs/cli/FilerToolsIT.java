@@ -2,7 +2,7 @@ package dev.kelpfs.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.cli.cluster.InProcessCluster;
+import dev.kelpfs.cli.client.InProcessCluster;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.TestDirectories;

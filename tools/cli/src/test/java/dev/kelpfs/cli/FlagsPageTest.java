@@ -3,7 +3,7 @@ package dev.kelpfs.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.kelpfs.cli.command.Command;
-import dev.kelpfs.cli.configuration.ConfigurationKeys;
+import dev.kelpfs.cli.command.ConfigurationKeys;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.KnownKey;
 import dev.kelpfs.flags.FeatureStatus;

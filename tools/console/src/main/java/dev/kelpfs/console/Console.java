@@ -1,8 +1,8 @@
 package dev.kelpfs.console;
 
-import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSessions;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Notices;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;

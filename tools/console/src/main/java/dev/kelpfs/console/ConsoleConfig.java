@@ -1,6 +1,5 @@
 package dev.kelpfs.console;
 
-import dev.kelpfs.console.provider.ProviderLogin;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.Setting;

@@ -2,8 +2,7 @@ package dev.kelpfs.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.admin.audit.ConsoleSession.Origin;
-import dev.kelpfs.console.html.Html;
+import dev.kelpfs.admin.ConsoleSession.Origin;
 import dev.kelpfs.console.login.BrowserName;
 import dev.kelpfs.console.login.LoginGrant;
 import dev.kelpfs.console.login.LoginLinks;
@@ -11,10 +10,10 @@ import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSessions;
 import dev.kelpfs.console.login.LoginSessions.NewSession;
 import dev.kelpfs.console.login.LoginThrottle;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;
 import dev.kelpfs.console.page.PageLinks;
-import dev.kelpfs.console.provider.ProviderPages;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Query;

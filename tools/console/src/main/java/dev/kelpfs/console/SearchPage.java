@@ -2,9 +2,9 @@ package dev.kelpfs.console;
 
 import dev.kelpfs.console.bucket.UserStorage;
 import dev.kelpfs.console.cluster.ClusterWatch;
-import dev.kelpfs.console.diagnostics.RejectedRequest;
-import dev.kelpfs.console.html.Html;
+import dev.kelpfs.console.cluster.RejectedRequest;
 import dev.kelpfs.console.login.LoginSession.Permission;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;

@@ -1,7 +1,7 @@
 package dev.kelpfs.console;
 
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.Members;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.Members;
 import dev.kelpfs.core.Ticker;
 import java.io.IOException;
 import java.net.URI;

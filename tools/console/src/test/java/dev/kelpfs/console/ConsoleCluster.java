@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.function.UnaryOperator.identity;
 
 import dev.kelpfs.admin.Admin;
-import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.health.HealthMetrics;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.Configuration;
@@ -36,7 +36,7 @@ import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellContext;
-import dev.kelpfs.shell.progress.ProgressScreen;
+import dev.kelpfs.shell.command.ProgressScreen;
 import dev.kelpfs.testkit.net.PortPair;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayInputStream;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.console.provider.ProviderLogin;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.LocalFileTree;
 import dev.kelpfs.identity.AccessKey;

@@ -1,11 +1,11 @@
 package dev.kelpfs.shell;
 
-import dev.kelpfs.admin.audit.Event;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.Event;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
+import dev.kelpfs.shell.command.CommandRun.ShellSession;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.ShellSession;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.audit.Event;
+import dev.kelpfs.admin.Event;
 import dev.kelpfs.core.IoErrorText;
 import dev.kelpfs.core.config.SpellingSuggestion;
 import dev.kelpfs.flags.CommandLine;
@@ -10,8 +10,8 @@ import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
 import dev.kelpfs.flags.ParseResult;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.CommandRun.ShellSession;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.command.ShellSession;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell;
 
 import dev.kelpfs.core.Ticker;
-import dev.kelpfs.shell.progress.ProgressScreen;
+import dev.kelpfs.shell.command.ProgressScreen;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.kelpfs.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.admin.client.AdminLock;
+import dev.kelpfs.admin.AdminLock;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.Await;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell;
 
 import dev.kelpfs.admin.Admin;
-import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.tls.ClientTls;
@@ -9,7 +9,7 @@ import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.rpc.RpcServer;
 import dev.kelpfs.rpc.RpcServerOptions;
-import dev.kelpfs.shell.progress.ProgressScreen;
+import dev.kelpfs.shell.command.ProgressScreen;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

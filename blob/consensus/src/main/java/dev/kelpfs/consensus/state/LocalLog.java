@@ -1,5 +1,6 @@
 package dev.kelpfs.consensus.state;
 
+import dev.kelpfs.consensus.state.MasterState.UnknownVersionException;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.DiskLock;

@@ -3,6 +3,7 @@ package dev.kelpfs.consensus.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.kelpfs.consensus.state.MasterState.UnknownVersionException;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.wire.kelp.ChangeRegistry;
 import dev.kelpfs.wire.kelp.MasterCommand;

@@ -8,7 +8,7 @@ import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.Routes;
-import dev.kelpfs.master.followerserver.FollowerVolumeMap;
+import dev.kelpfs.master.follower.FollowerVolumeMap;
 import dev.kelpfs.master.topology.VolumeLocator.Found;
 import dev.kelpfs.serving.AccessControl;
 import dev.kelpfs.serving.HtmlPage;

@@ -4,7 +4,7 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.core.token.TokenKey;
-import dev.kelpfs.master.followerserver.FollowerVolumeMap;
+import dev.kelpfs.master.follower.FollowerVolumeMap;
 import dev.kelpfs.master.topology.VolumeLocator.Found;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.rpc.RpcChannels;

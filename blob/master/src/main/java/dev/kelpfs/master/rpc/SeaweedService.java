@@ -8,7 +8,6 @@ import dev.kelpfs.master.assign.Assigner;
 import dev.kelpfs.master.growth.Growth;
 import dev.kelpfs.master.growth.GrowthRequest;
 import dev.kelpfs.master.growth.VolumeGrower;
-import dev.kelpfs.master.heartbeat.HeartbeatStreams;
 import dev.kelpfs.master.watch.LocationSubscriptions;
 import dev.kelpfs.wire.master.AssignRequest;
 import dev.kelpfs.wire.master.AssignResponse;

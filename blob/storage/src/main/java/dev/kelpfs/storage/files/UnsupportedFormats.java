@@ -3,6 +3,7 @@ package dev.kelpfs.storage.files;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
+import dev.kelpfs.storage.files.VolumeInfoFile.CorruptVolumeInfoException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.regex.Pattern;

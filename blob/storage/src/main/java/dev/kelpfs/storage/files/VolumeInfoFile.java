@@ -274,4 +274,16 @@ public final class VolumeInfoFile {
             return in.currentToken() == JsonToken.VALUE_NULL ? "" : String.valueOf(in.getString());
         }
     }
+
+    /** Thrown when a volume info file cannot be parsed. */
+    public static final class CorruptVolumeInfoException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        CorruptVolumeInfoException(Path path, String problem, @Nullable Throwable cause) {
+            super(
+                    "cannot parse " + path + ": " + problem
+                            + "; restore it from a copy, or delete it to have it regenerated",
+                    cause);
+        }
+    }
 }

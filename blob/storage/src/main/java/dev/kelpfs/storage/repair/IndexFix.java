@@ -11,6 +11,7 @@ import dev.kelpfs.storage.index.IndexFile;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.index.NeedleIndex;
 import dev.kelpfs.storage.index.VolumeCounters;
+import dev.kelpfs.storage.repair.IndexRebuild.ScanObserver;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

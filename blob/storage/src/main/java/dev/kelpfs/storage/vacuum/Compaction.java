@@ -8,6 +8,8 @@ import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.throttle.ByteRateLimiter;
 import dev.kelpfs.storage.throttle.Sleeper;
 import dev.kelpfs.storage.throttle.WorkCancelledException;
+import dev.kelpfs.storage.vacuum.FileSwap.IncompleteSwapException;
+import dev.kelpfs.storage.vacuum.Vacuum.CleanupResult;
 import dev.kelpfs.storage.volume.ReadOnlyCause;
 import dev.kelpfs.storage.volume.RewriteOwner;
 import dev.kelpfs.storage.volume.Volume;

@@ -95,4 +95,13 @@ final class AppendLog {
                     cause);
         }
     }
+
+    /** Thrown when a failed append left partial bytes that could not be truncated. No further appends are allowed. */
+    static final class UntruncatableTailException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        UntruncatableTailException(String message, Throwable cause) {
+            super(message, cause);
+        }
+    }
 }

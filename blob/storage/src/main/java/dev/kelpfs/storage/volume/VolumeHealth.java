@@ -3,6 +3,7 @@ package dev.kelpfs.storage.volume;
 import dev.kelpfs.core.DiskFault;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.DeviceErrorException;
+import dev.kelpfs.storage.volume.AppendLog.UntruncatableTailException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -25,6 +25,7 @@ import dev.kelpfs.disk.faulty.FaultPlan.DiskCall;
 import dev.kelpfs.disk.faulty.FaultyDisk;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.needle.NeedleDraft;
+import dev.kelpfs.storage.vacuum.Vacuum.CleanupResult;
 import dev.kelpfs.storage.volume.AppendResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.ReadOnlyCause;

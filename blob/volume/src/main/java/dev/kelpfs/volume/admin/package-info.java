@@ -4,6 +4,9 @@
  * UNIMPLEMENTED.
  *
  * <p>Source: docs/protocol/volume-server.md, gRPC interface.
+ *
+ *
+ * <p>{@code QueryService} serves bulk file reads.
  */
 @NullMarked
 package dev.kelpfs.volume.admin;

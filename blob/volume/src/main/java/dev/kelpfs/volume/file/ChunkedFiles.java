@@ -11,9 +11,6 @@ import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.ec.ErasureCodedVolume;
-import dev.kelpfs.volume.manifest.ManifestMemory;
-import dev.kelpfs.volume.manifest.ManifestPath;
-import dev.kelpfs.volume.manifest.PeerChunks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -197,5 +194,13 @@ final class ChunkedFiles {
 
     private static HttpException missing(FileId id) {
         return new HttpException(500, "Read chunk needle error: [404] " + id + " is no longer on this server");
+    }
+
+    /** An in-memory manifest. Closing it releases its manifest memory reservation. */
+    record OpenManifest(ChunkManifest content, ManifestMemory.Reservation memory) implements AutoCloseable {
+        @Override
+        public void close() {
+            memory.close();
+        }
     }
 }

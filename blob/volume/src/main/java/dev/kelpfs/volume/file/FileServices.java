@@ -11,8 +11,6 @@ import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.volume.BlockChecksumCache;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.volume.location.ReplicaLocator;
-import dev.kelpfs.volume.manifest.ManifestMemory;
-import dev.kelpfs.volume.manifest.PeerChunks;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import dev.kelpfs.volume.replication.Replicator;
 import dev.kelpfs.volume.scrub.RecordHealing;

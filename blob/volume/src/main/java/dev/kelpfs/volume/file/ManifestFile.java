@@ -4,7 +4,7 @@ import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.core.ChunkManifest;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.HttpException;
-import dev.kelpfs.volume.manifest.ManifestPath;
+import dev.kelpfs.volume.file.ChunkedFiles.OpenManifest;
 import java.io.IOException;
 
 /**

@@ -4,7 +4,6 @@ import dev.kelpfs.content.gzip.Gzip;
 import dev.kelpfs.core.ChunkManifest;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.http.HttpException;
-import dev.kelpfs.volume.manifest.ManifestMemory;
 import java.io.IOException;
 import java.io.InputStream;
 

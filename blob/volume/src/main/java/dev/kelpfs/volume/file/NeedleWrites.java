@@ -21,7 +21,6 @@ import dev.kelpfs.storage.volume.AppendResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
-import dev.kelpfs.volume.manifest.ManifestMemory;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import dev.kelpfs.volume.replication.ForwardedRequest;
 import io.netty.buffer.ByteBuf;

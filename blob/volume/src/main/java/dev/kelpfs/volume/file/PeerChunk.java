@@ -3,8 +3,6 @@ package dev.kelpfs.volume.file;
 import dev.kelpfs.content.ContentSource;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.http.BodySink;
-import dev.kelpfs.volume.manifest.ManifestPath;
-import dev.kelpfs.volume.manifest.PeerChunks;
 import java.io.IOException;
 import java.io.InputStream;
 

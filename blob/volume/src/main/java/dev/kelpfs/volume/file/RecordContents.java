@@ -9,7 +9,6 @@ import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.VerifiedData;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.ec.ErasureCodedVolume;
-import dev.kelpfs.volume.manifest.PeerChunks;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import dev.kelpfs.volume.scrub.RecordHealing;
 import io.netty.buffer.ByteBufAllocator;

@@ -8,6 +8,9 @@
  * HTTP content handling is in {@code dev.kelpfs.content}.
  *
  * <p>Source: docs/protocol/volume-server.md, File URLs, Reading a file, Uploading a file, Deleting a file.
+ *
+ *
+ * <p>For chunked files, {@code ManifestMemory} limits manifest memory, {@code ManifestPath} detects manifest cycles, and {@code PeerChunks} reads and deletes chunks on other servers.
  */
 @NullMarked
 package dev.kelpfs.volume.file;

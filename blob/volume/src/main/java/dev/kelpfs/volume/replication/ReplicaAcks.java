@@ -1,6 +1,7 @@
 package dev.kelpfs.volume.replication;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.volume.replication.Replicator.ReplicationResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

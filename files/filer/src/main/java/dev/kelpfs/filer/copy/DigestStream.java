@@ -1,6 +1,7 @@
 package dev.kelpfs.filer.copy;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filer.copy.MetadataCopy.CopyRejectedException;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.wire.kelp.DigestsRequest;
 import dev.kelpfs.wire.kelp.DirectoryDigest;

@@ -297,4 +297,13 @@ public final class MetadataCopy {
     private void pause(Duration time) throws InterruptedIOException {
         Interrupts.sleep(ticker, time, "the copy was interrupted");
     }
+
+    /** Thrown if a filer must not be copied into a store. The store is unchanged, and retrying does not help. */
+    public static final class CopyRejectedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        CopyRejectedException(String message) {
+            super(message);
+        }
+    }
 }

@@ -4,7 +4,7 @@ import dev.kelpfs.client.KelpException;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
-import dev.kelpfs.namespace.subscription.LogTruncatedException;
+import dev.kelpfs.namespace.subscription.Subscription.LogTruncatedException;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.ResponseTrailers;
 import io.grpc.Status;

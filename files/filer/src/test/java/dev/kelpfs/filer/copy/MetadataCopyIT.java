@@ -11,6 +11,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filer.FilerCluster;
 import dev.kelpfs.filer.StoreMigration;
+import dev.kelpfs.filer.copy.MetadataCopy.CopyRejectedException;
 import dev.kelpfs.filer.copy.MetadataCopy.Verdict;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;

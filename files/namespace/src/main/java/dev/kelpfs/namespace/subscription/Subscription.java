@@ -162,4 +162,13 @@ public final class Subscription {
             for (SubscribeMetadataResponse event : page) sender.send(event);
         }
     }
+
+    /** Thrown when a subscriber requests events that are older than the change log retention. */
+    public static final class LogTruncatedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        LogTruncatedException(String message) {
+            super(message);
+        }
+    }
 }

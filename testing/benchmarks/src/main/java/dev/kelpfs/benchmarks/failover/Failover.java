@@ -1,5 +1,6 @@
 package dev.kelpfs.benchmarks.failover;
 
+import dev.kelpfs.benchmarks.failover.Cluster.Deployment;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Run;

@@ -1,5 +1,6 @@
 package dev.kelpfs.benchmarks.failover;
 
+import dev.kelpfs.benchmarks.failover.Cluster.Deployment;
 import dev.kelpfs.benchmarks.runner.Figure;
 import dev.kelpfs.benchmarks.runner.HttpFiles;
 import dev.kelpfs.benchmarks.runner.Run;

@@ -4,8 +4,6 @@ import dev.kelpfs.benchmarks.failover.Failover;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Runner;
 import dev.kelpfs.benchmarks.runner.Scenario;
-import dev.kelpfs.benchmarks.storage.ErasureCodingScenario;
-import dev.kelpfs.benchmarks.storage.StorageScenario;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;

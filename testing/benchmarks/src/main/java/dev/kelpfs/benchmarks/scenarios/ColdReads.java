@@ -1,13 +1,11 @@
 package dev.kelpfs.benchmarks.scenarios;
 
-import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.benchmarks.runner.Scenario;
+import dev.kelpfs.benchmarks.runner.Workload;
 import dev.kelpfs.benchmarks.runner.Workspace;
-import dev.kelpfs.benchmarks.storage.FilledVolumes;
-import dev.kelpfs.benchmarks.storage.PageCache;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.testkit.Seed;

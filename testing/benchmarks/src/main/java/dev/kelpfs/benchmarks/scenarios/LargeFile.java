@@ -1,6 +1,6 @@
 package dev.kelpfs.benchmarks.scenarios;
 
-import dev.kelpfs.benchmarks.load.BaselineServer;
+import dev.kelpfs.benchmarks.runner.BaselineServer;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Figure;
 import dev.kelpfs.benchmarks.runner.Run;

@@ -1,14 +1,12 @@
 package dev.kelpfs.benchmarks.scenarios;
 
-import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.benchmarks.runner.Scenario;
 import dev.kelpfs.benchmarks.runner.Unit;
+import dev.kelpfs.benchmarks.runner.Workload;
 import dev.kelpfs.benchmarks.runner.Workspace;
-import dev.kelpfs.benchmarks.storage.ManyFiles;
-import dev.kelpfs.benchmarks.storage.PageCache;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.rpc.RpcChannels;

@@ -2,10 +2,10 @@ package dev.kelpfs.benchmarks.scenarios;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.benchmarks.load.ResponseParser;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Figure;
 import dev.kelpfs.benchmarks.runner.HttpFiles;
+import dev.kelpfs.benchmarks.runner.ResponseParser;
 import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.testkit.Seed;
 import java.io.EOFException;

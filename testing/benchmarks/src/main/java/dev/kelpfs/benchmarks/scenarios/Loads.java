@@ -1,14 +1,14 @@
 package dev.kelpfs.benchmarks.scenarios;
 
-import dev.kelpfs.benchmarks.load.LoadResult;
-import dev.kelpfs.benchmarks.load.Workload;
-import dev.kelpfs.benchmarks.load.WrkLoad;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Figure;
 import dev.kelpfs.benchmarks.runner.HttpFiles;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.benchmarks.runner.Unit;
+import dev.kelpfs.benchmarks.runner.Workload;
+import dev.kelpfs.benchmarks.runner.WrkLoad;
+import dev.kelpfs.benchmarks.runner.WrkLoad.LoadResult;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.kelpfs.benchmarks.scenarios;
 
-import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.runner.HttpFiles;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.benchmarks.runner.Scenario;
+import dev.kelpfs.benchmarks.runner.Workload;
 import dev.kelpfs.benchmarks.runner.Workspace;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.process.ProcessPlan;

@@ -2,13 +2,13 @@ package dev.kelpfs.benchmarks.scenarios;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.benchmarks.load.BaselineServer;
-import dev.kelpfs.benchmarks.load.Workload;
+import dev.kelpfs.benchmarks.runner.BaselineServer;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.HttpFiles;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.benchmarks.runner.Scenario;
+import dev.kelpfs.benchmarks.runner.Workload;
 import dev.kelpfs.benchmarks.runner.Workspace;
 import dev.kelpfs.testkit.Seed;
 import dev.kelpfs.testkit.process.ManagedProcess;

@@ -1,12 +1,12 @@
 package dev.kelpfs.benchmarks.scenarios;
 
-import dev.kelpfs.benchmarks.load.Workload;
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Figure;
 import dev.kelpfs.benchmarks.runner.HttpFiles;
 import dev.kelpfs.benchmarks.runner.Options;
 import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.benchmarks.runner.Scenario;
+import dev.kelpfs.benchmarks.runner.Workload;
 import dev.kelpfs.benchmarks.runner.Workspace;
 import dev.kelpfs.testkit.Seed;
 import java.nio.file.Files;

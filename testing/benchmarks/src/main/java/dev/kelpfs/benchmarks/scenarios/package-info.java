@@ -1,4 +1,4 @@
-/** The scenarios that run against real servers. {@link dev.kelpfs.benchmarks.scenarios.Bench} lists them. */
+/** The scenarios that run against real servers or the storage engine. {@link dev.kelpfs.benchmarks.scenarios.Bench} lists them. */
 @NullMarked
 package dev.kelpfs.benchmarks.scenarios;
 

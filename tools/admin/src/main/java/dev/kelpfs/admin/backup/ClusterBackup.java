@@ -1,10 +1,10 @@
 package dev.kelpfs.admin.backup;
 
+import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.admin.backup.SavedMetadata.Revision;
 import dev.kelpfs.admin.backup.SavedMetadata.Summary;
-import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.repair.cluster.ClusterView;

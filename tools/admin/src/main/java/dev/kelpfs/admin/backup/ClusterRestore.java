@@ -1,10 +1,10 @@
 package dev.kelpfs.admin.backup;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.admin.backup.VolumeUpload.TargetDisk;
-import dev.kelpfs.admin.client.MasterRpc;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.core.Interrupts;

@@ -1,6 +1,6 @@
 package dev.kelpfs.admin.files;
 
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.kelp.DigestsRequest;

@@ -1,7 +1,7 @@
 package dev.kelpfs.admin.health;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.core.Ticker;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;

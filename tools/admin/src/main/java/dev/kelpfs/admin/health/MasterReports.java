@@ -1,7 +1,7 @@
 package dev.kelpfs.admin.health;
 
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.Problem.Check;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.wire.kelp.AutomaticRepair;

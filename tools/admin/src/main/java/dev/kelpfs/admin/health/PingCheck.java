@@ -1,8 +1,8 @@
 package dev.kelpfs.admin.health;
 
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
-import dev.kelpfs.admin.client.ServerRpc;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.admin.ServerRpc;
 import dev.kelpfs.core.ServerAddress;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@ import com.google.protobuf.Message;
 import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.Reporter;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.stored.IamAccount;
 import dev.kelpfs.identity.stored.IamFiles;

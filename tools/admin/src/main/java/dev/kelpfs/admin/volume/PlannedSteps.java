@@ -4,7 +4,7 @@ import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.Reporter;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.repair.step.Cancellation;

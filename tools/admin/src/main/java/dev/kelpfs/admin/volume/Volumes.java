@@ -2,10 +2,10 @@ package dev.kelpfs.admin.volume;
 
 import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.Reporter;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;

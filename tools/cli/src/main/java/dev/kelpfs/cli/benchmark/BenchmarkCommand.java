@@ -1,14 +1,14 @@
 package dev.kelpfs.cli.benchmark;
 
+import dev.kelpfs.cli.command.ClusterFlags;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.OutputFormat;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.OutputFormat;
-import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.cli.version.VersionCommand;
+import dev.kelpfs.cli.command.ToolRun;
+import dev.kelpfs.cli.command.VersionCommand;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.flags.Flag;

@@ -1,8 +1,8 @@
 package dev.kelpfs.cli.benchmark;
 
+import dev.kelpfs.cli.command.ClusterFlags;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.FlagValues;

@@ -1,10 +1,10 @@
 package dev.kelpfs.cli.benchmark;
 
 import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.OutputFormat;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.tool.OutputFormat;
-import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.cli.command.ToolRun;
+import dev.kelpfs.shell.command.Progress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

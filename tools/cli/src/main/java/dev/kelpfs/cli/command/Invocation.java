@@ -1,7 +1,7 @@
 package dev.kelpfs.cli.command;
 
 import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.shell.command.Progress;
 import java.util.List;
 
 /**

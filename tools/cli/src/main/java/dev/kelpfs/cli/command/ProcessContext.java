@@ -3,7 +3,7 @@ package dev.kelpfs.cli.command;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.disk.Disk;
-import dev.kelpfs.shell.progress.ProgressScreen;
+import dev.kelpfs.shell.command.ProgressScreen;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;

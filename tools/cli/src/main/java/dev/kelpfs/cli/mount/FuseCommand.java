@@ -1,9 +1,9 @@
 package dev.kelpfs.cli.mount;
 
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.flags.Flag;
 import java.io.File;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package dev.kelpfs.cli.mount;
 
+import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.tool.ClusterAccess;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;

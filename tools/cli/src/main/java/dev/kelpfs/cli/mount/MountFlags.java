@@ -2,8 +2,8 @@ package dev.kelpfs.cli.mount;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.command.FilerAccess;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.core.Ttl;

@@ -1,12 +1,12 @@
 package dev.kelpfs.cli.offline;
 
-import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.cli.command.ClusterFlags;
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.OutputFormat;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.OutputFormat;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
@@ -16,7 +16,7 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.rpc.RpcRuntime;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.volume.copy.VolumeBackup;
 import java.io.IOException;

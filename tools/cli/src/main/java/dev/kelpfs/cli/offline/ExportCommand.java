@@ -1,11 +1,11 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.OutputFormat;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.OutputFormat;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.storage.files.VolumeFiles;

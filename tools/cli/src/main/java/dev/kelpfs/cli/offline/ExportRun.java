@@ -1,8 +1,8 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.tool.ToolRun;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.cli.command.ToolRun;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.repair.ScannedRecord;

@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.offline;
 
-import dev.kelpfs.cli.tool.OutputFormat;
+import dev.kelpfs.cli.command.OutputFormat;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.repair.ScannedRecord;

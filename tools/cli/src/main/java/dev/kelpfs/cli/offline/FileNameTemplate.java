@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.offline;
 
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

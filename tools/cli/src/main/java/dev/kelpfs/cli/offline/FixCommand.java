@@ -1,15 +1,15 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.OutputFormat;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.OutputFormat;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.repair.IndexFix;

@@ -1,7 +1,7 @@
 package dev.kelpfs.cli.offline;
 
-import dev.kelpfs.cli.tool.OutputFormat;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.OutputFormat;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.repair.IndexFix.Findings;

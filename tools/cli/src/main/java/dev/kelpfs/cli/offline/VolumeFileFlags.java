@@ -1,7 +1,7 @@
 package dev.kelpfs.cli.offline;
 
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.core.config.LocalPath;

@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.server;
 
-import dev.kelpfs.admin.client.MasterRpc;
+import dev.kelpfs.admin.MasterRpc;
 import dev.kelpfs.admin.health.HealthMetrics;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.Server;

@@ -4,11 +4,11 @@ import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.StoreImport;
 import dev.kelpfs.flags.Flag;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.shell.command.Progress;
 import java.nio.file.Path;
 
 /** The {@code weed filer.import} command. Specific to Kelp. */

@@ -2,11 +2,11 @@ package dev.kelpfs.cli.server;
 
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
+import dev.kelpfs.cli.command.FilerAccess;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filer.StoreMigration;
 import dev.kelpfs.filerclient.FilerClient;

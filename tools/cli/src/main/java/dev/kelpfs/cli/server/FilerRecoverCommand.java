@@ -2,15 +2,15 @@ package dev.kelpfs.cli.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.cli.command.ClusterFlags;
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.ConfigurationFiles;
 import dev.kelpfs.cli.command.ExitCode;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.configuration.ConfigurationFiles;
-import dev.kelpfs.cli.tool.ClusterFlags;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.core.ServerAddress;

@@ -1,8 +1,8 @@
 package dev.kelpfs.cli.server;
 
 import dev.kelpfs.admin.Admin;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
@@ -14,7 +14,7 @@ import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellContext;
 import dev.kelpfs.shell.ShellLine;
-import dev.kelpfs.shell.progress.ProgressScreen;
+import dev.kelpfs.shell.command.ProgressScreen;
 import dev.kelpfs.wire.kelp.ClusterHealth;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,13 +1,13 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ExitCode;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.tool.ClusterAccess;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.consensus.membership.MasterRecovery;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;

@@ -1,8 +1,8 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.cli.command.ConfigurationFiles;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.configuration.ConfigurationFiles;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.ConfigurationLoader;

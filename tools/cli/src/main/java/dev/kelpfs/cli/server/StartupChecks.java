@@ -1,9 +1,9 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.cli.command.ConfigurationKeys;
 import dev.kelpfs.cli.command.FlagWarnings;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.configuration.ConfigurationKeys;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.UnsupportedSetting;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package dev.kelpfs.cli.server;
 
-import dev.kelpfs.cli.configuration.WorldWritablePaths;
+import dev.kelpfs.cli.command.WorldWritablePaths;
 import dev.kelpfs.core.DriverLibraries;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;

@@ -1,8 +1,8 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.cli.command.ConfigurationKeys;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.StartException;
-import dev.kelpfs.cli.configuration.ConfigurationKeys;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationDirectory;
 import dev.kelpfs.core.config.ConfigurationException;

@@ -1,11 +1,11 @@
 package dev.kelpfs.cli.sync;
 
 import dev.kelpfs.cli.command.Command;
+import dev.kelpfs.cli.command.FilerAccess;
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;

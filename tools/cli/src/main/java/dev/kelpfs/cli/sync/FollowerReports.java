@@ -1,9 +1,9 @@
 package dev.kelpfs.cli.sync;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.cli.command.FilerAccess;
 import dev.kelpfs.cli.command.Invocation;
-import dev.kelpfs.cli.tool.FilerAccess;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.DesiredState;

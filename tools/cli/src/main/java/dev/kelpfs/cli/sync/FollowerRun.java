@@ -1,10 +1,10 @@
 package dev.kelpfs.cli.sync;
 
+import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
+import dev.kelpfs.cli.command.OutputFormat;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.tool.InvalidArgumentsException;
-import dev.kelpfs.cli.tool.OutputFormat;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.flags.Flag;
@@ -16,7 +16,7 @@ import dev.kelpfs.http.HttpServerOptions;
 import dev.kelpfs.http.ListenAddresses;
 import dev.kelpfs.http.PrometheusHandler;
 import dev.kelpfs.http.Routes;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.follow.FollowerStatus;
 import dev.kelpfs.sync.follow.FollowerStatus.FailedPath;

@@ -2,7 +2,7 @@ package dev.kelpfs.cli.sync;
 
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
-import dev.kelpfs.cli.tool.ToolRun;
+import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.sync.cluster.ClusterRepair;
 import dev.kelpfs.sync.cluster.ClusterRepair.Item;

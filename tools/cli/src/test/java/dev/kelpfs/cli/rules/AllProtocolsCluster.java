@@ -2,7 +2,7 @@ package dev.kelpfs.cli.rules;
 
 import static dev.kelpfs.filer.cluster.ClusterBuilder.LOOPBACK;
 
-import dev.kelpfs.cli.cluster.InProcessCluster;
+import dev.kelpfs.cli.client.InProcessCluster;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filerclient.FilerClient;

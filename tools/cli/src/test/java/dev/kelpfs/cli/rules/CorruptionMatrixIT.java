@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.kelpfs.cli.cluster.BitFlip;
-import dev.kelpfs.cli.cluster.InProcessCluster;
-import dev.kelpfs.cli.cluster.InProcessCluster.ShellResult;
-import dev.kelpfs.cli.cluster.StoredRecord;
-import dev.kelpfs.cli.cluster.StoredRecord.Field;
+import dev.kelpfs.cli.client.BitFlip;
+import dev.kelpfs.cli.client.InProcessCluster;
+import dev.kelpfs.cli.client.InProcessCluster.ShellResult;
+import dev.kelpfs.cli.client.StoredRecord;
+import dev.kelpfs.cli.client.StoredRecord.Field;
 import dev.kelpfs.client.Assignment;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.KelpClient;

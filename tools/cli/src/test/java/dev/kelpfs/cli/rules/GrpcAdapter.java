@@ -1,7 +1,7 @@
 package dev.kelpfs.cli.rules;
 
 import dev.kelpfs.admin.files.MetadataFile;
-import dev.kelpfs.cli.cluster.InProcessCluster;
+import dev.kelpfs.cli.client.InProcessCluster;
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;

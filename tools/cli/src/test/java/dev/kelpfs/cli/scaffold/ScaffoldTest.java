@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.cli.FakeWorld;
+import dev.kelpfs.cli.command.ConfigurationKeys;
 import dev.kelpfs.cli.command.ExitCode;
-import dev.kelpfs.cli.configuration.ConfigurationKeys;
-import dev.kelpfs.console.provider.ProviderLogin;
+import dev.kelpfs.console.ProviderLogin;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationDirectory;
 import dev.kelpfs.core.config.ConfigurationLoader;

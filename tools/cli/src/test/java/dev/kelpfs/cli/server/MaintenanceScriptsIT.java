@@ -2,7 +2,7 @@ package dev.kelpfs.cli.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.cli.cluster.InProcessCluster;
+import dev.kelpfs.cli.client.InProcessCluster;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.serving.ServerEnvironment;

@@ -3,7 +3,7 @@ package dev.kelpfs.cli.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.kelpfs.cli.configuration.ConfigurationKeys;
+import dev.kelpfs.cli.command.ConfigurationKeys;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationDirectory;
 import dev.kelpfs.core.config.ConfigurationException;

@@ -1,6 +1,6 @@
 package dev.kelpfs.console.bucket;
 
-import dev.kelpfs.console.html.Amounts;
+import dev.kelpfs.console.page.Amounts;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;

@@ -1,10 +1,10 @@
 package dev.kelpfs.console.bucket;
 
-import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
+import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package dev.kelpfs.console.bucket;
 
-import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.html.Table;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
+import dev.kelpfs.console.page.Table;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.s3.notification.DeliveryStatus;

@@ -1,6 +1,6 @@
 package dev.kelpfs.console.bucket;
 
-import dev.kelpfs.console.html.Html;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.http.HttpException;

@@ -1,7 +1,7 @@
 package dev.kelpfs.console.bucket;
 
-import dev.kelpfs.console.html.Amounts;
-import dev.kelpfs.console.html.Html;
+import dev.kelpfs.console.page.Amounts;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLayout;

@@ -1,6 +1,6 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.admin.audit.Event;
+import dev.kelpfs.admin.Event;
 import dev.kelpfs.admin.health.MasterReports.DownServer;
 import dev.kelpfs.repair.cluster.StorageServer;
 import java.time.Instant;

@@ -1,8 +1,8 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.Members;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.Members;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.RequestTotals;

@@ -1,10 +1,9 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.Health;
 import dev.kelpfs.admin.volume.CollectionTotals;
-import dev.kelpfs.console.history.ChartMetric;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.serving.ServerEnvironment;
 import java.time.Duration;

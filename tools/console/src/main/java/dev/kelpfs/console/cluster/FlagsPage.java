@@ -1,15 +1,15 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.Members;
-import dev.kelpfs.admin.client.ServerCallException;
-import dev.kelpfs.admin.client.ServerFlags;
-import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.html.Table;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.Members;
+import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.admin.ServerFlags;
 import dev.kelpfs.console.login.LoginSession.Permission;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
+import dev.kelpfs.console.page.Table;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;

@@ -1,16 +1,11 @@
 package dev.kelpfs.console.cluster;
 
 import dev.kelpfs.admin.health.Problem;
-import dev.kelpfs.console.history.Chart;
-import dev.kelpfs.console.history.ChartMetric;
-import dev.kelpfs.console.history.FillRate;
-import dev.kelpfs.console.history.History;
-import dev.kelpfs.console.history.HistoryRow;
-import dev.kelpfs.console.history.Span;
-import dev.kelpfs.console.html.Amounts;
-import dev.kelpfs.console.html.Html;
+import dev.kelpfs.console.cluster.History.HistoryRow;
 import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.console.login.LoginSession.Permission;
+import dev.kelpfs.console.page.Amounts;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.Response;

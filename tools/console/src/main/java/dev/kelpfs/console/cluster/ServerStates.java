@@ -1,7 +1,7 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.admin.client.ServerCallException;
-import dev.kelpfs.admin.client.ServerRpc;
+import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.admin.ServerRpc;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.wire.volume.DiskStatus;

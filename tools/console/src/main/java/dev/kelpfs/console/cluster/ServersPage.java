@@ -1,17 +1,17 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.Members;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.Members;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.MasterReports.DownServer;
-import dev.kelpfs.console.html.Amounts;
-import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSession.Permission;
+import dev.kelpfs.console.page.Amounts;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.Table;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.repair.cluster.DiskShards;

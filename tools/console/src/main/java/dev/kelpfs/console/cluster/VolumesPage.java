@@ -1,13 +1,13 @@
 package dev.kelpfs.console.cluster;
 
-import dev.kelpfs.console.html.Amounts;
-import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.jobs.JobPages;
 import dev.kelpfs.console.login.LoginSession.Permission;
+import dev.kelpfs.console.page.Amounts;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
+import dev.kelpfs.console.page.Table;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.repair.cluster.DiskShards;

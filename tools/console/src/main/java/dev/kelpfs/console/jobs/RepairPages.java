@@ -1,11 +1,11 @@
 package dev.kelpfs.console.jobs;
 
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.MasterReports;
-import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSession.Permission;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.HttpException;

@@ -2,9 +2,9 @@ package dev.kelpfs.console.jobs;
 
 import dev.kelpfs.admin.health.MasterReports;
 import dev.kelpfs.admin.health.RepairRow;
-import dev.kelpfs.console.html.Amounts;
-import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.html.Table;
+import dev.kelpfs.console.page.Amounts;
+import dev.kelpfs.console.page.Html;
+import dev.kelpfs.console.page.Table;
 import dev.kelpfs.wire.kelp.AutomaticRepair;
 import java.time.Duration;
 import java.time.Instant;

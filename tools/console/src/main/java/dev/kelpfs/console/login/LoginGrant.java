@@ -10,7 +10,7 @@ import java.time.Instant;
  * @param token STS session token of the key; empty for a user's long-term key
  * @param subject unique identifier of the user
  * @param user name for display and the audit log
- * @param loginMethod how the user logged in, as stored in {@link dev.kelpfs.admin.audit.ConsoleSession}
+ * @param loginMethod how the user logged in, as stored in {@link dev.kelpfs.admin.ConsoleSession}
  * @param validUntil when the login must be renewed with the identity provider; far in the future for other logins
  * @param renewal refresh token for the provider; empty if the login cannot be renewed
  */

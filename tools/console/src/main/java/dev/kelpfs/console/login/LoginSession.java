@@ -1,6 +1,6 @@
 package dev.kelpfs.console.login;
 
-import dev.kelpfs.admin.audit.ConsoleSession;
+import dev.kelpfs.admin.ConsoleSession;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.policy.Policy.Decision;

@@ -2,9 +2,9 @@ package dev.kelpfs.console.login;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.admin.audit.ConsoleSession;
-import dev.kelpfs.admin.audit.ConsoleSession.Credentials;
-import dev.kelpfs.admin.audit.ConsoleSession.Origin;
+import dev.kelpfs.admin.ConsoleSession;
+import dev.kelpfs.admin.ConsoleSession.Credentials;
+import dev.kelpfs.admin.ConsoleSession.Origin;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.identity.AccessKey;
@@ -257,5 +257,18 @@ public final class LoginSessions {
         return sessions.stream()
                 .sorted(Comparator.comparing(ConsoleSession::used).reversed())
                 .toList();
+    }
+
+    /** Renews logins with their identity provider. */
+    @FunctionalInterface
+    public interface LoginRenewal {
+        /**
+         * Renews a login.
+         *
+         * @param loginMethod the provider's display name
+         * @return a grant with refreshed permissions; empty if the provider or the role denies access
+         * @throws IOException if the provider is unreachable
+         */
+        Optional<LoginGrant> renew(String loginMethod, String renewal, Request request) throws IOException;
     }
 }

@@ -2,7 +2,7 @@ package dev.kelpfs.console.login;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.kelpfs.admin.audit.ConsoleSession;
+import dev.kelpfs.admin.ConsoleSession;
 import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;

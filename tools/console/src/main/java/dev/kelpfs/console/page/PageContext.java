@@ -2,7 +2,6 @@ package dev.kelpfs.console.page;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.kelpfs.console.html.Html;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;

@@ -1,6 +1,5 @@
 package dev.kelpfs.console.page;
 
-import dev.kelpfs.console.html.Html;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.http.Response;
 import java.time.Instant;

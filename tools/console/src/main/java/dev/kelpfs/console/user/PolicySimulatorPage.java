@@ -1,8 +1,8 @@
 package dev.kelpfs.console.user;
 
-import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.html.Table;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.Table;
 import dev.kelpfs.identity.protocol.ResponseDocument;
 import java.io.IOException;
 import java.util.ArrayList;

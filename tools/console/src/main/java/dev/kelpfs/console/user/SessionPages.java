@@ -1,13 +1,13 @@
 package dev.kelpfs.console.user;
 
-import dev.kelpfs.admin.audit.ConsoleSession;
-import dev.kelpfs.console.html.Amounts;
-import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.html.Table;
+import dev.kelpfs.admin.ConsoleSession;
 import dev.kelpfs.console.login.LoginSession;
 import dev.kelpfs.console.login.LoginSessions;
+import dev.kelpfs.console.page.Amounts;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
+import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;

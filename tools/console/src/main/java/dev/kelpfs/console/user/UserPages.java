@@ -1,12 +1,12 @@
 package dev.kelpfs.console.user;
 
-import dev.kelpfs.console.html.Amounts;
-import dev.kelpfs.console.html.Html;
-import dev.kelpfs.console.html.Table;
 import dev.kelpfs.console.login.LoginSession;
+import dev.kelpfs.console.page.Amounts;
+import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.console.page.PageLinks;
+import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.AccountName;

@@ -2,9 +2,9 @@ package dev.kelpfs.console.login;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.admin.audit.ConsoleSession;
-import dev.kelpfs.admin.audit.ConsoleSession.Credentials;
-import dev.kelpfs.admin.audit.ConsoleSession.Origin;
+import dev.kelpfs.admin.ConsoleSession;
+import dev.kelpfs.admin.ConsoleSession.Credentials;
+import dev.kelpfs.admin.ConsoleSession.Origin;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.ForwardingFileTree;
 import dev.kelpfs.fs.Changes;

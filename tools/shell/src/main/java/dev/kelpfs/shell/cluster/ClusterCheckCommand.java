@@ -1,9 +1,9 @@
 package dev.kelpfs.shell.cluster;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.Members;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.Members;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.Health;
 import dev.kelpfs.admin.health.MasterReports.DownServer;
 import dev.kelpfs.admin.health.OfflineFiler;

@@ -1,10 +1,10 @@
 package dev.kelpfs.shell.cluster;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.Members;
-import dev.kelpfs.admin.client.ServerCallException;
-import dev.kelpfs.admin.client.ServerRpc;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.Members;
+import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.admin.ServerRpc;
 import dev.kelpfs.admin.files.MetadataComparison;
 import dev.kelpfs.admin.files.MetadataComparison.Difference;
 import dev.kelpfs.admin.health.FilerGroupHealth;

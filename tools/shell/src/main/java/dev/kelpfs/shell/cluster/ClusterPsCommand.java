@@ -1,11 +1,11 @@
 package dev.kelpfs.shell.cluster;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.Members;
-import dev.kelpfs.admin.client.Members.Member;
-import dev.kelpfs.admin.client.ServerCallException;
-import dev.kelpfs.admin.client.ServerFlags;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.Members;
+import dev.kelpfs.admin.Members.Member;
+import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.admin.ServerFlags;
 import dev.kelpfs.admin.health.FilerGroupHealth;
 import dev.kelpfs.admin.health.MasterReports;
 import dev.kelpfs.admin.health.MasterReports.DownServer;

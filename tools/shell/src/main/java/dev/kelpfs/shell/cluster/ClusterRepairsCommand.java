@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.cluster;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.MasterReports;
 import dev.kelpfs.admin.health.RepairRow;
 import dev.kelpfs.flags.Flag;

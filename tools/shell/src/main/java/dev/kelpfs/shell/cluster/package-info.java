@@ -1,4 +1,4 @@
-/** The {@code cluster.} commands, one per file. Source: docs/protocol/shell.md, Cluster commands. */
+/** The {@code cluster.} and {@code collection.} commands. Source: docs/protocol/shell.md, Cluster commands. */
 @NullMarked
 package dev.kelpfs.shell.cluster;
 

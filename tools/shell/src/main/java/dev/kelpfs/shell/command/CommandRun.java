@@ -3,11 +3,12 @@ package dev.kelpfs.shell.command;
 import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.Reporter;
+import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
-import dev.kelpfs.shell.progress.Progress;
 import java.io.PrintStream;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * A single invocation of a command.
@@ -97,4 +98,18 @@ public record CommandRun(
     public boolean holdsLock() {
         return session.admin().lock().confirm();
     }
+
+    /**
+     * State shared by all commands in one shell.
+     *
+     * @param progress displays the progress of long-running commands
+     * @param notifications loads the queues from {@code notification.toml}
+     * @param user the operator's name and host, as shown to other administrators
+     */
+    public record ShellSession(
+            Admin admin,
+            WorkingDirectory cwd,
+            ProgressScreen progress,
+            Supplier<Configuration> notifications,
+            String user) {}
 }

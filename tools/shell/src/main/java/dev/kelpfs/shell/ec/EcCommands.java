@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.ec;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.VolumeId;
@@ -9,10 +9,10 @@ import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.shell.collection.KnownCollections;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.KnownCollections;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.shell.volume.VolumeIdFlags;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,8 +1,8 @@
 package dev.kelpfs.shell.ec;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
@@ -13,8 +13,8 @@ import dev.kelpfs.repair.ec.EncodingPlan;
 import dev.kelpfs.repair.ec.EncodingPolicy;
 import dev.kelpfs.repair.ec.FaultTolerance;
 import dev.kelpfs.repair.ec.VolumeEncoding;
-import dev.kelpfs.shell.collection.KnownCollections;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.KnownCollections;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.volume.VolumeIdFlags;
 import dev.kelpfs.wire.master.PingRequest;

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.ec;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.ClusterView;
@@ -9,8 +9,8 @@ import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeServers;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.volume.ScrubEcVolumeRequest;
 import dev.kelpfs.wire.volume.ScrubEcVolumeResponse;
 import dev.kelpfs.wire.volume.VolumeScrubMode;

@@ -1,8 +1,8 @@
 package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.Admin;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;

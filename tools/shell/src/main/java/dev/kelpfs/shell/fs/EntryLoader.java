@@ -2,13 +2,13 @@ package dev.kelpfs.shell.fs;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.MetadataFile;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.shell.command.CommandRun;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;

@@ -2,10 +2,10 @@ package dev.kelpfs.shell.fs;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.PathRules;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.FileId;
@@ -10,10 +10,10 @@ import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
-import dev.kelpfs.shell.collection.KnownCollections;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.KnownCollections;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.master.VolumeListResponse;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.kelpfs.shell.fs;
 
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.CurrentFiler;
+import dev.kelpfs.admin.CurrentFiler;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.MetadataFile;
 import dev.kelpfs.core.config.ConfigurationException;
@@ -10,8 +10,8 @@ import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.sync.notify.ExistingEntries;
 import dev.kelpfs.sync.notify.NotificationQueue;
 import dev.kelpfs.sync.notify.NotificationSettings;

@@ -1,4 +1,4 @@
-/** Commands for gateway users, access keys and policies. Start at {@link dev.kelpfs.admin.iam.IdentityFiles}. */
+/** Commands for gateway users, access keys, policies and console sessions. Start at {@link dev.kelpfs.admin.iam.IdentityFiles}. */
 @NullMarked
 package dev.kelpfs.shell.identity;
 

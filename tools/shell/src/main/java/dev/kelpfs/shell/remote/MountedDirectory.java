@@ -1,13 +1,13 @@
 package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.command.CommandRun;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.remote.MetadataRule.Action;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;

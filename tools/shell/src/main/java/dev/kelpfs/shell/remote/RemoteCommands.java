@@ -1,13 +1,13 @@
 package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.FileRewrites;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;

@@ -2,7 +2,7 @@ package dev.kelpfs.shell.s3;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.iam.IdentityFiles;

@@ -5,7 +5,7 @@ import dev.kelpfs.admin.files.PastChanges;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.repair.orphan.ReferencedFiles;
-import dev.kelpfs.shell.progress.Progress;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 

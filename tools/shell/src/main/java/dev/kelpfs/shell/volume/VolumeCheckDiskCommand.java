@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.ClusterView;
@@ -9,8 +9,8 @@ import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.progress.Progress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.VolumeChecks;
 import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.admin.volume.PlannedSteps;
@@ -18,10 +18,10 @@ import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.repair.step.PlanRunner;
 import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.shell.collection.KnownCollections;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.KnownCollections;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.master.DisableVacuumRequest;
 import dev.kelpfs.wire.master.EnableVacuumRequest;
 import dev.kelpfs.wire.master.VolumeGrowRequest;

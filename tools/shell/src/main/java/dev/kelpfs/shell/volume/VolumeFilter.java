@@ -3,7 +3,7 @@ package dev.kelpfs.shell.volume;
 import dev.kelpfs.repair.cluster.DiskShards;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
-import dev.kelpfs.shell.collection.KnownCollections;
+import dev.kelpfs.shell.command.KnownCollections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.health.OfflineFiler;
 import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.core.CollectionName;
@@ -14,13 +14,13 @@ import dev.kelpfs.repair.orphan.OrphanSearch;
 import dev.kelpfs.repair.orphan.OrphanSearch.Found;
 import dev.kelpfs.repair.orphan.ReferencedFiles;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.shell.collection.KnownCollections;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.KnownCollections;
+import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.fs.ChunkCheck;
 import dev.kelpfs.shell.fs.FileVerification;
 import dev.kelpfs.shell.fs.LostFiles;
-import dev.kelpfs.shell.progress.Progress;
 import dev.kelpfs.wire.kelp.KnownNames;
 import java.io.IOException;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.admin.volume.Volumes;
 import dev.kelpfs.admin.volume.Volumes.Mark;

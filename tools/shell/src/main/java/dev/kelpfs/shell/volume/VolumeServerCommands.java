@@ -1,8 +1,8 @@
 package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.admin.client.MasterRpc;
-import dev.kelpfs.admin.client.ServerCallException;
+import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.volume.ClusterLookup;
 import dev.kelpfs.admin.volume.PlannedSteps;
 import dev.kelpfs.admin.volume.Volumes;

@@ -2,7 +2,7 @@ package dev.kelpfs.shell.volume;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.kelpfs.shell.collection.KnownCollections;
+import dev.kelpfs.shell.command.KnownCollections;
 import dev.kelpfs.wire.master.DataCenterInfo;
 import dev.kelpfs.wire.master.DataNodeInfo;
 import dev.kelpfs.wire.master.DiskInfo;

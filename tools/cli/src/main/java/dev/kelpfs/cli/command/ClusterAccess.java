@@ -1,0 +1,28 @@
+package dev.kelpfs.cli.command;
+
+import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.core.config.ConfigurationException;
+import dev.kelpfs.core.tls.ClientTls;
+import dev.kelpfs.core.tls.TlsSettings;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * TLS settings for tools, loaded from {@code security.toml}. Source: docs/protocol/configuration.md, TLS between
+ * servers, HTTPS.
+ */
+public final class ClusterAccess {
+    private ClusterAccess() {}
+
+    /**
+     * Loads the client TLS settings.
+     *
+     * @param onWarning receives warnings about {@code security.toml}
+     * @throws ConfigurationException if a certificate is unusable; the message names the certificate
+     */
+    public static ClientTls tls(Invocation invocation, Consumer<String> onWarning) throws ConfigurationException {
+        Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("security"));
+        configuration.warnings().forEach(onWarning);
+        return new TlsSettings(configuration, invocation.context().files()).client();
+    }
+}
