@@ -1,7 +1,6 @@
 package dev.kelpfs.s3;
 
 import static java.util.Map.entry;
-import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.client.ClusterReadiness;
@@ -10,10 +9,9 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.tls.Tls;
-import dev.kelpfs.core.token.ClusterKey;
-import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.GatewayCredentials;
 import dev.kelpfs.filesystem.LocalFileTree;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.RemoteFileTree;
@@ -102,7 +100,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -145,26 +142,18 @@ public final class S3Server implements AutoCloseable {
      */
     public static S3Server start(S3Config config, List<ServerAddress> filers, ServerEnvironment environment)
             throws IOException {
-        ClusterKey clusterKey = new ClusterKey(config.server().security().clusterKey(), environment.clock());
-        ClientTls tls =
-                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), clusterKey);
-        FilerClientOptions options = FilerClientOptions.of(filers).withTls(tls).forServer();
-        // Set later to break a cycle: the token key comes from the server, which needs the file tree first.
-        AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
+        GatewayCredentials credentials = new GatewayCredentials(config.server(), environment);
+        ClientTls tls = credentials.tls();
+        FilerClientOptions options = credentials.options(filers);
         RemoteFileTree remote = RemoteFileTree.connect(
-                config.get(S3Config.ENCRYPTS_DATA) ? options.withEncryptedData() : options,
-                id -> requireNonNull(keys.get())
-                        .map(key -> key.sign(id.toString()))
-                        .orElse(""));
+                config.get(S3Config.ENCRYPTS_DATA) ? options.withEncryptedData() : options, credentials::readToken);
         FileTree tree = wrap(remote, config);
         try {
             StoredIdentities identities = StoredIdentities.open(
                     tree, config.get(S3Config.IDENTITIES), environment.clock(), environment.random());
             return new S3Server(
                     Server.start("S3 gateway", config.server(), environment, server -> {
-                        keys.set(Optional.of(server.access().volumeReads()));
-                        server.onReload(
-                                () -> clusterKey.rotateTo(server.access().clusterKey()));
+                        credentials.follow(server);
                         server.addComponent(remote);
                         BucketSizes.register(
                                 environment.metrics(), server.channels(), remote.masters(), environment.ticker());

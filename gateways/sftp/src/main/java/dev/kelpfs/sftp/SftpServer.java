@@ -1,13 +1,8 @@
 package dev.kelpfs.sftp;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.tls.ClientTls;
-import dev.kelpfs.core.token.ClusterKey;
-import dev.kelpfs.core.token.TokenKey;
-import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.GatewayCredentials;
 import dev.kelpfs.filesystem.LocalFileTree;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.RemoteFileTree;
@@ -29,10 +24,8 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.apache.sshd.common.file.FileSystemFactory;
 import org.apache.sshd.common.keyprovider.KeyPairProvider;
@@ -75,20 +68,11 @@ public final class SftpServer {
      */
     public static Server start(SftpConfig config, List<ServerAddress> filers, ServerEnvironment environment)
             throws IOException {
-        ClusterKey clusterKey = new ClusterKey(config.server().security().clusterKey(), environment.clock());
-        ClientTls tls =
-                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), clusterKey);
-        // Set later to break a cycle: the token key comes from the server, which needs the file tree first.
-        AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
-        RemoteFileTree remote = RemoteFileTree.connect(
-                FilerClientOptions.of(filers).withTls(tls).forServer(),
-                id -> requireNonNull(keys.get())
-                        .map(key -> key.sign(id.toString()))
-                        .orElse(""));
+        GatewayCredentials credentials = new GatewayCredentials(config.server(), environment);
+        RemoteFileTree remote = RemoteFileTree.connect(credentials.options(filers), credentials::readToken);
         return Server.start(KIND, config.server(), environment, server -> {
             server.addComponent(remote);
-            keys.set(Optional.of(server.access().volumeReads()));
-            server.onReload(() -> clusterKey.rotateTo(server.access().clusterKey()));
+            credentials.follow(server);
             wire(server, config, remote);
         });
     }

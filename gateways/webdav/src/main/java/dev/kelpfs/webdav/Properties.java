@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.kelpfs.core.XmlText;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.HttpException;
@@ -94,13 +93,10 @@ record Properties(DavTree tree) {
      * @throws HttpException 403 if there are too many entries for one response
      */
     private void collect(DavCall call, EntryPath directory, List<Found> descendants) throws IOException {
-        List<Found> children = new ArrayList<>();
-        tree.files().list(directory, NameRange.ALL, entry -> {
-            EntryPath path = directory.child(entry.getName());
-            if (tree.access().isVisible(call.caller(), path)) children.add(new Found(path, entry));
-            return descendants.size() + children.size() <= MAX_DESCENDANTS;
-        });
-        for (Found found : children) {
+        for (Listing children = tree.files().list(directory); children.hasNext(); ) {
+            Entry entry = children.next();
+            Found found = new Found(directory.child(entry.getName()), entry);
+            if (!tree.access().isVisible(call.caller(), found.path)) continue;
             descendants.add(found);
             if (descendants.size() > MAX_DESCENDANTS) {
                 throw new HttpException(

@@ -1,17 +1,12 @@
 package dev.kelpfs.webdav;
 
-import static java.util.Objects.requireNonNull;
-
 import dev.kelpfs.content.RangeResponses;
 import dev.kelpfs.content.RangeResponses.RangeRules;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.tls.Tls;
-import dev.kelpfs.core.token.ClusterKey;
-import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.GatewayCredentials;
 import dev.kelpfs.filesystem.LocalFileTree;
 import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.RemoteFileTree;
@@ -29,7 +24,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Starts WebDAV servers (RFC 4918, classes 1 and 2). */
 public final class WebDavServer {
@@ -58,22 +52,13 @@ public final class WebDavServer {
      */
     public static Server start(WebDavConfig config, List<ServerAddress> filers, ServerEnvironment environment)
             throws IOException {
-        ClusterKey calls = new ClusterKey(config.server().security().clusterKey(), environment.clock());
-        ClientTls tls =
-                new ClientTls(environment.tls().outgoing(), environment.tls().outgoingGrpc(), calls);
-        // Set later to break a circular dependency: the keys come from the server, which needs the file tree.
-        AtomicReference<Optional<TokenKey>> keys = new AtomicReference<>(Optional.empty());
-        RemoteFileTree remote = RemoteFileTree.connect(
-                FilerClientOptions.of(filers).withTls(tls).forServer(),
-                id -> requireNonNull(keys.get())
-                        .map(key -> key.sign(id.toString()))
-                        .orElse(""));
+        GatewayCredentials credentials = new GatewayCredentials(config.server(), environment);
+        RemoteFileTree remote = RemoteFileTree.connect(credentials.options(filers), credentials::readToken);
         try {
             StoredIdentities identities = StoredIdentities.open(
                     remote, config.get(WebDavConfig.IDENTITIES), environment.clock(), environment.random());
             return Server.start(KIND, config.server(), environment, server -> {
-                keys.set(Optional.of(server.access().volumeReads()));
-                server.onReload(() -> calls.rotateTo(server.access().clusterKey()));
+                credentials.follow(server);
                 server.addComponent(remote);
                 wire(server, config, remote, identities);
             });
