@@ -43,10 +43,12 @@ public final class ChangeSessions {
         private final Instant start = clock.instant();
         private long sequence;
 
-        private Session() {
-            byte[] bytes = new byte[SESSION_BYTES];
-            random.nextBytes(bytes);
-            this.name = ByteString.copyFrom(bytes);
+        private final boolean isReusable;
+
+        private Session(ByteString name, long sequence, boolean isReusable) {
+            this.name = name;
+            this.sequence = sequence;
+            this.isReusable = isReusable;
         }
 
         public ChangeId id() {
@@ -66,15 +68,24 @@ public final class ChangeSessions {
 
         /** Makes the session available for another change. The filer must be done with the current one. */
         public void release() {
-            idle.offerFirst(this);
+            if (isReusable) idle.offerFirst(this);
         }
+    }
+
+    /** Returns a session for the one change with an id that the caller has chosen. */
+    Session of(ChangeId id) {
+        return new Session(id.getSession(), id.getSequence(), false);
     }
 
     /** Returns a session whose id is that of a new change. */
     public Session begin() {
         Session session = idle.pollFirst();
         while (session != null && !session.isYoungerThan(LIFETIME)) session = idle.pollFirst();
-        if (session == null) session = new Session();
+        if (session == null) {
+            byte[] name = new byte[SESSION_BYTES];
+            random.nextBytes(name);
+            session = new Session(ByteString.copyFrom(name), 0, true);
+        }
         session.sequence++;
         return session;
     }

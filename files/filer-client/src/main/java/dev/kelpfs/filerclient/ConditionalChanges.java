@@ -7,6 +7,8 @@ import dev.kelpfs.filerclient.FilerCalls.WithoutIds;
 import dev.kelpfs.rpc.UnaryStreamPool;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc.SeaweedFilerBlockingStub;
+import dev.kelpfs.wire.kelp.ChangeId;
+import dev.kelpfs.wire.kelp.ChangeReceipt;
 import dev.kelpfs.wire.kelp.ConditionalCreate;
 import dev.kelpfs.wire.kelp.ConditionalRename;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -58,14 +61,24 @@ public final class ConditionalChanges {
                         entries(filer).rename(request.toBuilder().setId(id).build()));
     }
 
-    /** Partially updates a file or directory. */
+    /** Partially updates a file or directory. A request that has an id is sent under no other. */
     public EntryOutcome modify(EntryModification request) throws FilerException {
-        return change("modification of " + request.getPath(), (filer, address, id) -> {
+        String operation = "modification of " + request.getPath();
+        FilerCalls.Change<EntryOutcome> attempt = (filer, address, id) -> {
             EntryModification sent = request.toBuilder().setId(id).build();
             return isSmall(sent)
                     ? modifications.call(filer.getChannel(), sent, remainingNanos(filer))
                     : entries(filer).modify(sent);
-        });
+        };
+        return request.hasId() ? calls.change(operation, request.getId(), attempt) : change(operation, attempt);
+    }
+
+    /** Returns the outcome of the change with an id, or empty if it was not committed and never will be. */
+    public Optional<EntryOutcome> resolve(ChangeId id) throws FilerException {
+        ChangeReceipt receipt = calls.call(
+                "lookup of an earlier change",
+                (filer, address) -> entries(filer).resolve(id));
+        return receipt.hasOutcome() ? Optional.of(receipt.getOutcome()) : Optional.empty();
     }
 
     private EntryOutcome change(String operation, FilerCalls.Change<EntryOutcome> change) throws FilerException {

@@ -100,13 +100,28 @@ final class FilerCalls implements AutoCloseable {
             Change<A> change,
             Function<EntryOutcome, A> recovered)
             throws FilerException {
-        ChangeAttempts<A> sending = new ChangeAttempts<>(operation, withoutIds, change, recovered);
+        return change(paths, new ChangeAttempts<>(operation, withoutIds, change, recovered, null));
+    }
+
+    /** Sends a change under the caller's id, and under no other if that attempt is aborted. */
+    EntryOutcome change(String operation, ChangeId id, Change<EntryOutcome> change) throws FilerException {
+        return change(
+                List.of(),
+                new ChangeAttempts<>(operation, WithoutIds.FAIL, change, outcome -> outcome, sessions.of(id)));
+    }
+
+    private <A> A change(List<String> paths, ChangeAttempts<A> sending) throws FilerException {
         try {
-            return send(operation, paths, sending.attempts);
+            return send(sending.operation, paths, sending.attempts);
         } catch (FilerException e) {
             Unanswered lost = sending.unanswered;
             if (lost != null && !e.changedNothing()) {
                 e.setDoubt(new FilerException.Doubt() {
+                    @Override
+                    public ChangeId id() {
+                        return lost.session.id();
+                    }
+
                     @Override
                     public boolean isResolvable() {
                         return lost.session.isResolvable();
@@ -114,7 +129,7 @@ final class FilerCalls implements AutoCloseable {
 
                     @Override
                     public Optional<EntryOutcome> resolve() throws FilerException {
-                        return call(operation, (filer, address) -> sending.resolve(filer, lost));
+                        return call(sending.operation, (filer, address) -> sending.resolve(filer, lost));
                     }
                 });
             }
@@ -141,9 +156,16 @@ final class FilerCalls implements AutoCloseable {
         private final WithoutIds withoutIds;
         private final Change<A> change;
         private final Function<EntryOutcome, A> recovered;
+        private final @Nullable Session fixed;
         private @Nullable Unanswered unanswered;
 
-        ChangeAttempts(String operation, WithoutIds withoutIds, Change<A> change, Function<EntryOutcome, A> recovered) {
+        ChangeAttempts(
+                String operation,
+                WithoutIds withoutIds,
+                Change<A> change,
+                Function<EntryOutcome, A> recovered,
+                @Nullable Session fixed) {
+            this.fixed = fixed;
             this.operation = operation;
             this.withoutIds = withoutIds;
             this.change = change;
@@ -153,8 +175,10 @@ final class FilerCalls implements AutoCloseable {
         private A send(SeaweedFilerBlockingStub filer, ServerAddress address) throws FilerException {
             Optional<EntryOutcome> committed = unanswered == null ? Optional.empty() : resolve(filer, unanswered);
             if (committed.isPresent()) return recovered.apply(committed.get());
+            if (unanswered != null && fixed != null)
+                throw new FilerException(Reason.UNREACHABLE, operation + " got no response and did not take effect");
             unanswered = null;
-            Session session = sessions.begin();
+            Session session = fixed == null ? sessions.begin() : fixed;
             try {
                 A response = change.send(filer, address, session.id());
                 session.release();

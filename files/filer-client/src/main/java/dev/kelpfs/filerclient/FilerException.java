@@ -5,6 +5,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.wire.filer.FilerError;
+import dev.kelpfs.wire.kelp.ChangeId;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRefusal;
 import io.grpc.Status;
@@ -59,6 +60,9 @@ public final class FilerException extends IOException implements Rejection {
 
     /** A change that failed without a known outcome, which a filer can decide once one responds again. */
     public interface Doubt {
+        /** Returns the id under which the change was sent. */
+        ChangeId id();
+
         /** Returns false once the filers may have forgotten the change, which takes hours. */
         boolean isResolvable();
 

@@ -151,6 +151,30 @@ class OpenFileIT {
     }
 
     @Test
+    void scatteredWritesAreMergedIntoFewChunks() throws Exception {
+        store(".".repeat(30_000));
+        OpenFile file = open();
+        for (int i = 0; i < 3_000; i++) write(file, new byte[] {'x'}, i * 10L);
+        file.commit(PATH, false);
+
+        assertThat(content()).isEqualTo("x.........".repeat(3_000));
+        assertThat(files.find(PATH).orElseThrow().getChunksCount()).isEqualTo(2);
+    }
+
+    @Test
+    void mergedWritesKeepAnotherClientsWriteToAGap() throws Exception {
+        store(".".repeat(200));
+        OpenFile file = open();
+        for (int i = 0; i < 20; i++) write(file, new byte[] {'x'}, i * 10L);
+        OpenFile other = open();
+        write(other, new byte[] {'y'}, 5);
+        other.commit(PATH, false);
+        file.commit(PATH, false);
+
+        assertThat(content()).isEqualTo("x....y...." + "x.........".repeat(19));
+    }
+
+    @Test
     void preservesConcurrentChanges() throws Exception {
         store("0123456789");
         OpenFile reader = open();

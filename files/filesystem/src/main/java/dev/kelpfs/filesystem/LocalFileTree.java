@@ -29,6 +29,7 @@ import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.subscription.Subscription;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.kelp.ChangeId;
 import dev.kelpfs.wire.kelp.ChangeReceipt;
 import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
@@ -244,6 +245,11 @@ public final class LocalFileTree implements FileTree {
 
     private Doubt doubt(Session session) {
         return new Doubt() {
+            @Override
+            public ChangeId id() {
+                return session.id();
+            }
+
             @Override
             public boolean isResolvable() {
                 return session.isResolvable();

@@ -57,8 +57,8 @@ final class DirtySegments {
         return bytes + (long) segments.size() * MIN_SEGMENT_BYTES;
     }
 
-    boolean isEmpty() {
-        return segments.isEmpty();
+    int count() {
+        return segments.size();
     }
 
     void write(long offset, ByteBuffer data) {

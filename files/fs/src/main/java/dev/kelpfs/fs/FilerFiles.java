@@ -16,6 +16,7 @@ import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
+import dev.kelpfs.wire.kelp.ChangeId;
 import dev.kelpfs.wire.kelp.ConditionalCreate;
 import dev.kelpfs.wire.kelp.ConditionalRename;
 import dev.kelpfs.wire.kelp.EntryModification;
@@ -195,6 +196,11 @@ public class FilerFiles implements FileApi {
         change.setPath(path.toString()).clearSignatures().addAllSignatures(signatures);
         return FilerException.requireAccepted(client().conditionally().modify(change.build()))
                 .getEntry();
+    }
+
+    /** Returns whether the change with an id was committed. If not, it never will be. */
+    public boolean isCommitted(ChangeId id) throws IOException {
+        return client().conditionally().resolve(id).isPresent();
     }
 
     @Override

@@ -1,12 +1,17 @@
 package dev.kelpfs.fs;
 
+import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.core.Md5;
+import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.kelp.EntryModificationOrBuilder;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,6 +30,16 @@ public final class ModifiedEntry {
                 || request.getChunksCount() > 0
                 || request.getPiecesCount() > 0
                 || request.getLeastSize() > 0;
+    }
+
+    /** Returns a digest that changes with an entry's data, but not with its attributes. */
+    public static ByteString contentDigest(Entry entry) {
+        MessageDigest digest = Md5.start();
+        digest.update(entry.getContent().asReadOnlyByteBuffer());
+        for (FileChunk chunk : ChunkIds.withText(entry).getChunksList())
+            digest.update((chunk.getFileId() + " " + chunk.getOffset() + " " + chunk.getSize() + "\n")
+                    .getBytes(StandardCharsets.US_ASCII));
+        return ByteString.copyFrom(digest.digest());
     }
 
     /** Returns whether the request keeps nothing of the old content. */

@@ -3,8 +3,6 @@ package dev.kelpfs.fs;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.kelpfs.chunks.EntryContent;
-import dev.kelpfs.chunks.VisibleChunks;
-import dev.kelpfs.chunks.VisibleChunks.Extent;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WriteSpec.Place;
 import dev.kelpfs.core.EpochNanos;
@@ -19,9 +17,7 @@ import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.kelp.ContentPiece;
 import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryModificationOrBuilder;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.Iterator;
@@ -50,8 +46,10 @@ public final class OpenFile {
     /** Chunks up to this size are never compressed. */
     private static final int INCOMPRESSIBLE_BYTES = 1 << 10;
 
+    /** The number of writes that are sent inline at most, because the filer stores them one after the other. */
+    public static final int MAX_INLINE_PIECES = 32;
+
     private static final int MAX_UNCOMMITTED_CHUNKS = 256;
-    private static final int COPY_BUFFER_BYTES = 64 << 10;
 
     /**
      * How files are written.
@@ -94,6 +92,9 @@ public final class OpenFile {
     /** The number of uploaded chunks in {@link #preview}. */
     private int previewedChunks;
 
+    /** The length of the run from offset 0 that all uncommitted writes form; -1 if they do not. */
+    private long overwrittenBytes;
+
     private ByteString writer = ByteString.EMPTY;
 
     /** Whether a failed commit may have taken effect, so that the entry may reference the uploaded chunks. */
@@ -117,7 +118,7 @@ public final class OpenFile {
         this.size = EntryContent.size(entry);
         this.dirty = new DirtySegments(settings.data.chunkBytes());
         this.uploads = new Uploads(files, settings, path);
-        this.reads = new ReadAhead(this::readStored, files::beforeBlocking, settings.threads, readMemory);
+        this.reads = new ReadAhead(new StoredBytes(files)::read, files::beforeBlocking, settings.threads, readMemory);
     }
 
     /** Makes every commit fail with PRECONDITION_FAILED unless the file's {@link ModifiedEntry#WRITER_KEY} is this id. */
@@ -154,14 +155,24 @@ public final class OpenFile {
         return pending != null && ModifiedEntry.dropsContent(pending);
     }
 
-    /** Returns whether the changes are a whole file: they replace the content, or create it other than by appending. */
+    /**
+     * Returns whether the changes are those of an upload: they replace the content, create it other than by appending,
+     * or overwrite it sequentially from the start, as clients do that truncate last.
+     */
     public boolean isWholeFile() {
-        return replacesContent() || (pending != null && pending.hasCreated() && !pending.hasAppendedAt());
+        return replacesContent()
+                || overwrittenBytes > 0
+                || (pending != null && pending.hasCreated() && !pending.hasAppendedAt());
     }
 
     /** Returns whether a commit has failed without a response, and may have taken effect. */
     public boolean isInDoubt() {
         return isInDoubt;
+    }
+
+    /** Returns the means to learn the outcome of that commit, if there are any. */
+    public Optional<FilerException.Doubt> doubt() {
+        return doubt;
     }
 
     /** Returns the memory held by data that is not uploaded yet, in bytes. */
@@ -256,38 +267,6 @@ public final class OpenFile {
         }
     }
 
-    private void readStored(Entry stored, long offset, ByteBuffer to) throws IOException {
-        ByteBuffer range = to.slice();
-        ByteString inline = stored.getContent();
-        readChunks(
-                inline.isEmpty()
-                        ? stored
-                        : stored.toBuilder().clearContent().clearRemoteEntry().build(),
-                offset,
-                to);
-        long end = Math.min(inline.size(), offset + range.limit());
-        if (offset >= end) return;
-        // Inline content shows wherever no chunk covers it.
-        long at = offset;
-        for (Extent covered : VisibleChunks.between(stored.getChunksList(), offset, end)) {
-            inline.substring((int) at, (int) covered.start()).copyTo(range.position((int) (at - offset)));
-            at = covered.end();
-        }
-        inline.substring((int) at, (int) end).copyTo(range.position((int) (at - offset)));
-    }
-
-    private void readChunks(Entry stored, long offset, ByteBuffer to) throws IOException {
-        try (InputStream in = files.open(stored, offset, to.remaining())) {
-            byte[] piece = new byte[Math.min(COPY_BUFFER_BYTES, to.remaining())];
-            while (to.hasRemaining()) {
-                int count = in.read(piece, 0, Math.min(piece.length, to.remaining()));
-                if (count < 0)
-                    throw new EOFException(stored.getName() + " is truncated: " + to.remaining() + " bytes missing");
-                to.put(piece, 0, count);
-            }
-        }
-    }
-
     /**
      * Returns whether the pending changes should be committed before the next one. One commit cannot hold both appends
      * and other changes to the data; if they are mixed, the appends stay at their offsets.
@@ -300,7 +279,7 @@ public final class OpenFile {
 
     private boolean hasFixedData(EntryModification.Builder change) {
         return !change.hasAppendedAt()
-                && (change.hasCutTo() || change.getLeastSize() > 0 || !dirty.isEmpty() || uploads.count() > 0);
+                && (change.hasCutTo() || change.getLeastSize() > 0 || dirty.count() > 0 || uploads.count() > 0);
     }
 
     /**
@@ -312,6 +291,7 @@ public final class OpenFile {
     public void write(long offset, ByteBuffer data) throws IOException {
         prepareWrite();
         pending().clearAppendedAt();
+        overwrittenBytes = offset > overwrittenBytes ? -1 : Math.max(overwrittenBytes, offset + data.remaining());
         buffer(offset, data);
     }
 
@@ -320,6 +300,7 @@ public final class OpenFile {
         prepareWrite();
         EntryModification.Builder change = pending();
         if (!change.hasAppendedAt() && !hasFixedData(change)) change.setAppendedAt(size);
+        overwrittenBytes = -1;
         buffer(size, data);
     }
 
@@ -385,6 +366,7 @@ public final class OpenFile {
             discardQuietly(unused);
         }
         pending().clearAppendedAt().setLeastSize(bytes);
+        overwrittenBytes = Math.min(overwrittenBytes, bytes);
         size = bytes;
         preview = null;
         touch();
@@ -407,7 +389,7 @@ public final class OpenFile {
     }
 
     /**
-     * Stages changes to the attributes.
+     * Stages changes to the attributes, or the id of the next attempt to commit.
      *
      * @return all staged attributes
      */
@@ -443,8 +425,38 @@ public final class OpenFile {
 
     private boolean send(EntryPath at, boolean durable, boolean isComplete) throws IOException {
         settle();
-        if (uploads.bytesInFlight() > 0 || dirty.bytes() > settings.maxInlineBytes()) spill();
-        EntryModification.Builder change = changes().setDurable(durable).setComplete(isComplete);
+        EntryModification.Builder options =
+                EntryModification.newBuilder().setDurable(durable).setComplete(isComplete);
+        if (pending != null && pending.hasId()) {
+            options.setId(pending.getId());
+            pending.clearId();
+        }
+        List<FileChunk> merged = storeMerged(at);
+        if (!merged.isEmpty()) {
+            EntryModification.Builder change = changes().clearPieces().addAllChunks(merged);
+            if (!replacesContent()) change.setContentDigest(ModifiedEntry.contentDigest(entry));
+            try {
+                return send(at, change.mergeFrom(options.build()));
+            } catch (FilerException e) {
+                if (e.changedNothing()) discardQuietly(merged);
+                if (!e.changedNothing() || e.reason() != FilerException.Reason.PRECONDITION_FAILED) throw e;
+            }
+        }
+        if (uploads.bytesInFlight() > 0
+                || dirty.bytes() > settings.maxInlineBytes()
+                || dirty.count() > MAX_INLINE_PIECES) spill();
+        return send(at, changes().mergeFrom(options.build()));
+    }
+
+    private List<FileChunk> storeMerged(EntryPath at) throws IOException {
+        ScatteredWrites scattered = new ScatteredWrites(dirty, settings);
+        if (!scattered.isWorthMerging()) return List.of();
+        files.beforeBlocking();
+        uploads.awaitAll();
+        return scattered.store(files, at, uploaded());
+    }
+
+    private boolean send(EntryPath at, EntryModification.Builder change) throws IOException {
         Entry current;
         try {
             current = files.modify(at, change);
@@ -464,6 +476,7 @@ public final class OpenFile {
         size = EntryContent.size(current);
         uploads.takeAll();
         dirty.takeAll();
+        overwrittenBytes = 0;
         preview = null;
         isInDoubt = false;
         doubt = Optional.empty();
@@ -503,6 +516,7 @@ public final class OpenFile {
      */
     public void completeAs(EntryPath other) throws IOException {
         if (!isWholeFile()) throw new IllegalStateException("part of the content belongs to " + path.get());
+        if (overwrittenBytes > 0) resize(overwrittenBytes);
         pending()
                 .setCutTo(0)
                 .setCreated(entry.getAttributes().toBuilder().clearInode().clearCrtime());
@@ -519,6 +533,11 @@ public final class OpenFile {
     public void discardChanges() {
         if (pending == null) return;
         discardQuietly(uploads.takeAll());
+        reset(entry);
+    }
+
+    /** Drops the uncommitted changes but keeps their data, for a caller that has saved the {@link #changes}. */
+    public void forgetChanges() {
         reset(entry);
     }
 

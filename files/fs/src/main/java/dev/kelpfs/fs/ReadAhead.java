@@ -19,7 +19,7 @@ final class ReadAhead {
 
     private static final int NEAR_BLOCKS = 2;
 
-    private final StoredBytes remote;
+    private final Source remote;
     private final Executor threads;
     private final BlockPool memory;
     private final int blockBytes;
@@ -34,7 +34,7 @@ final class ReadAhead {
 
     /** The source of stored content. */
     @FunctionalInterface
-    interface StoredBytes {
+    interface Source {
         /** Fills a buffer with a file's bytes, starting at an offset. */
         void read(Entry stored, long offset, ByteBuffer to) throws IOException;
     }
@@ -44,7 +44,7 @@ final class ReadAhead {
      *
      * @param beforeBlocking see {@link FileApi#beforeBlocking}
      */
-    ReadAhead(StoredBytes remote, Runnable beforeBlocking, Executor threads, BlockPool memory) {
+    ReadAhead(Source remote, Runnable beforeBlocking, Executor threads, BlockPool memory) {
         this.remote = remote;
         this.beforeBlocking = beforeBlocking;
         this.threads = threads;

@@ -56,6 +56,6 @@ class DirtySegmentsTest {
         assertThat(segments.takeFull())
                 .singleElement()
                 .satisfies(full -> assertThat(full.length).isEqualTo(CHUNK));
-        assertThat(segments.isEmpty()).isTrue();
+        assertThat(segments.count()).isZero();
     }
 }

@@ -43,10 +43,12 @@ final class EntryRules {
      *
      * @param current the existing entry, whose inode and creation time are kept. A replacement file with a TTL gets a
      *     new creation time, since the TTL is measured from it and the old time could make the file expire immediately
+     * @param isComplete whether the entry is a whole file; see {@link #inodeOfReplacement}
      * @param ttlSeconds the entry's TTL, or 0 for none
      * @throws NamespaceException if a file would become a directory or vice versa
      */
-    static Entry accept(EntryPath path, Entry sent, Optional<Entry> current, int ttlSeconds, long nowSeconds)
+    static Entry accept(
+            EntryPath path, Entry sent, Optional<Entry> current, boolean isComplete, int ttlSeconds, long nowSeconds)
             throws NamespaceException {
         boolean directory = EntryMode.isDirectory(sent);
         if (current.isPresent() && EntryMode.isDirectory(current.get()) != directory) {
@@ -58,7 +60,7 @@ final class EntryRules {
         FuseAttributes.Builder attributes = entry.getAttributesBuilder().setTtlSec(ttlSeconds);
         if (current.isPresent()) {
             FuseAttributes known = current.get().getAttributes();
-            attributes.setInode(known.getInode());
+            attributes.setInode(inodeOfReplacement(path, current.get(), entry, isComplete));
             boolean isNew = attributes.getTtlSec() > 0 && !sharesData(current.get(), entry);
             if (!isNew) attributes.setCrtime(known.getCrtime());
         } else if (attributes.getInode() == 0) {
@@ -116,6 +118,19 @@ final class EntryRules {
     static boolean hasDifferentData(Entry current, Entry next) {
         return !current.getContent().equals(next.getContent())
                 || !visibleData(current).equals(visibleData(next));
+    }
+
+    /**
+     * Returns the inode of an entry that overwrites another. A file with other content is a new file, so that readers of
+     * the old one never continue in it, if it names another inode or is complete and names none.
+     */
+    private static long inodeOfReplacement(EntryPath path, Entry current, Entry.Builder next, boolean isComplete) {
+        long known = current.getAttributes().getInode();
+        long sent = next.getAttributes().getInode();
+        if (sent == known || (sent == 0 && !isComplete) || next.getIsDirectory() || sharesData(current, next))
+            return known;
+        if (!hasDifferentData(current, next.build())) return known;
+        return sent != 0 ? sent : firstBytesOfMd5((path + "/" + known).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns whether a file's new state shares chunks with the old one. */

@@ -64,7 +64,8 @@ final class Writes {
                 || change.moveTargets.contains(path)
                 || (current.isEmpty() && shared.isPresent());
         int ttlSeconds = keepsTtl ? sent.getAttributes().getTtlSec() : ttl.ofEntry(path, sent, current, change.entries);
-        Entry accepted = EntryRules.accept(path, sent, current, ttlSeconds, change.entries.nowSeconds());
+        Entry accepted =
+                EntryRules.accept(path, sent, current, options.isComplete(), ttlSeconds, change.entries.nowSeconds());
         Entry all = options.isSameContent()
                 ? accepted
                 : EntryRules.withRestartedTtl(current, accepted, change.entries.nowSeconds());

@@ -110,7 +110,10 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         Set<Creation> options = EnumSet.noneOf(Creation.class);
         if (overwrite) options.add(Creation.REPLACE);
         if (!needsDirectory) options.add(Creation.PARENTS);
-        Created file = createEntry(path, EntryAttributes.openedBy(writer, created(false, permission)), options);
+        Entry.Builder entry = EntryAttributes.openedBy(writer, created(false, permission)).toBuilder();
+        // A new inode tells the readers of a replaced file that it is gone.
+        entry.getAttributesBuilder().setInode(writer.asReadOnlyByteBuffer().getLong());
+        Created file = createEntry(path, entry.build(), options);
         if (!file.isNew()) throw new FileAlreadyExistsException(path + " already exists");
         return stream(path, file.entry(), writer);
     }

@@ -138,6 +138,7 @@ final class AttributeCalls {
         Freshness.Mark mark = mount.freshness().mark();
         EntryModification.Builder change = EntryModification.newBuilder();
         if (node != mount.nodes().root()) change.setInode(node.attributes().inode());
+        if (node.attributes().isDirectory()) times.moveTo(node, change);
         modification.accept(change);
         Entry changed = mount.withRenamesBlocked(() -> mount.remote().modify(mount.path(node), change));
         FileAttributes seen = mount.attributes().of(changed);

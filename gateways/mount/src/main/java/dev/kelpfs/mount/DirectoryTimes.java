@@ -4,11 +4,14 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.mount.data.MountContext;
 import dev.kelpfs.mount.kernel.FileAttributes;
+import dev.kelpfs.mount.kernel.MustWaitException;
 import dev.kelpfs.mount.tree.Inode;
 import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +26,9 @@ final class DirectoryTimes {
 
     @GuardedBy("itself")
     private final Map<Inode, Long> changed = new HashMap<>();
+
+    /** Held while a timestamp is on its way to the filer, so that it cannot overtake one that an application sets. */
+    private final ReentrantLock flushing = new ReentrantLock();
 
     DirectoryTimes(MountContext mount) {
         this.mount = mount;
@@ -52,17 +58,45 @@ final class DirectoryTimes {
         return time == null || time <= fetched.changedNs() ? fetched : fetched.changedAt(time);
     }
 
+    /** Moves a directory's unflushed timestamp into a change of its attributes, which may then override it. */
+    void moveTo(Inode directory, EntryModification.Builder change) {
+        MustWaitException.check();
+        flushing.lock();
+        try {
+            synchronized (changed) {
+                Long time = changed.remove(directory);
+                if (time != null) change.setModifiedNs(time).setChangedNs(time);
+            }
+        } finally {
+            flushing.unlock();
+        }
+    }
+
     /** Flushes the timestamps to the filer. Must be called from a single thread. */
     void flush() {
-        Map<Inode, Long> now;
+        List<Inode> directories;
         synchronized (changed) {
-            now = Map.copyOf(changed);
+            directories = List.copyOf(changed.keySet());
         }
-        for (Map.Entry<Inode, Long> each : now.entrySet()) {
-            flush(each.getKey(), each.getValue());
-            synchronized (changed) {
-                changed.remove(each.getKey(), each.getValue());
+        for (Inode directory : directories) {
+            flushing.lock();
+            try {
+                flush(directory);
+            } finally {
+                flushing.unlock();
             }
+        }
+    }
+
+    private void flush(Inode directory) {
+        Long time;
+        synchronized (changed) {
+            time = changed.get(directory);
+        }
+        if (time == null) return;
+        flush(directory, time);
+        synchronized (changed) {
+            changed.remove(directory, time);
         }
     }
 

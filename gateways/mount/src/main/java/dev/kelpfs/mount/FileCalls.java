@@ -42,7 +42,7 @@ final class FileCalls {
         String name = request.textAt(16);
         int flags = request.intAt(0);
         Freshness.Mark mark = mount.freshness().mark();
-        files.requireStorable();
+        files.requireStorable(0);
         Created created =
                 namespace.create(directory, name, request, FileModes.REGULAR | (request.intAt(4) & PERMISSIONS));
         if (!created.isNew() && (flags & OpenFlags.EXCLUSIVE) != 0) throw new ErrnoException(Errno.EEXIST, name);
@@ -70,7 +70,8 @@ final class FileCalls {
     }
 
     private void open(Inode node, int flags, int fuseFlags, FuseResponse response) throws IOException {
-        if ((flags & OpenFlags.ACCESS_MODE) != 0) files.requireStorable();
+        if ((flags & OpenFlags.ACCESS_MODE) != 0)
+            files.requireStorable(node.attributes().inode());
         // Check before opening: truncation may block, and a retried request must not increment the open count twice.
         if ((flags & OpenFlags.TRUNCATE) != 0) MustWaitException.check();
         Freshness.Mark mark = mount.freshness().mark();

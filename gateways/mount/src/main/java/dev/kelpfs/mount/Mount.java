@@ -64,11 +64,6 @@ public final class Mount implements AutoCloseable {
     private final ExecutorService threads;
     private final NodeLog log;
     private final PeriodicTask flushTask;
-    /**
-     * True while uncommitted changes from a previous mount remain. Confined
-     * to {@link #flushTask}.
-     */
-    private boolean hasLeftovers = true;
 
     private Mount(
             MountContext mount,
@@ -138,7 +133,7 @@ public final class Mount implements AutoCloseable {
                 // The kernel blocks an invalidation while a request on the same page is outstanding, so request threads
                 // must not wait for it.
                 node -> mounted.thenAcceptAsync(kernel -> kernel.invalidateContent(node.id()), threads));
-        WriteSpool spool = new WriteSpool(disk, options.spoolDirectory());
+        WriteSpool spool = new WriteSpool(disk, options.spoolDirectory(), mount.remote(), mount.writes(), random);
         spool.load();
         OpenInodes files = new OpenInodes(mount, spool, options.writeBytes());
         DirectoryTimes times = new DirectoryTimes(mount);
@@ -210,7 +205,11 @@ public final class Mount implements AutoCloseable {
         times.flush();
         files.retryFailedCommits();
         record(mount);
-        if (hasLeftovers) hasLeftovers = !commitLeftovers(mount, spool);
+        try {
+            spool.commitLeftovers();
+        } catch (IOException e) {
+            LOG.error("cannot read the spooled writes", e);
+        }
     }
 
     private void record(MountContext mount) {
@@ -219,16 +218,6 @@ public final class Mount implements AutoCloseable {
             files.record();
         } catch (IOException | RuntimeException e) {
             LOG.warn("cannot record open files; they will become stale if this process is killed: {}", e.getMessage());
-        }
-    }
-
-    /** Commits the changes that a previous mount left behind, and returns whether none remain. */
-    private static boolean commitLeftovers(MountContext mount, WriteSpool spool) {
-        try {
-            return spool.commitAll(mount);
-        } catch (IOException e) {
-            LOG.error("cannot read the uncommitted changes of a previous mount", e);
-            return false;
         }
     }
 

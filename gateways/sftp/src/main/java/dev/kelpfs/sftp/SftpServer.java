@@ -17,6 +17,7 @@ import dev.kelpfs.sftp.key.HostKeys;
 import dev.kelpfs.sftp.key.JdkKeys;
 import dev.kelpfs.sftp.user.SftpUsers;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystem;
 import java.nio.file.Path;
@@ -39,9 +40,12 @@ import org.apache.sshd.server.auth.password.UserAuthPasswordFactory;
 import org.apache.sshd.server.auth.pubkey.UserAuthPublicKeyFactory;
 import org.apache.sshd.sftp.SftpModuleProperties;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Starts SFTP servers, which also serve {@code scp}. */
 public final class SftpServer {
+    private static final Logger LOG = LoggerFactory.getLogger(SftpServer.class);
     private static final String KIND = "SFTP server";
     private static final String PROTOCOL = "SSH";
     /** Maximum number of channels per connection. */
@@ -85,7 +89,9 @@ public final class SftpServer {
         SftpUsers users = SftpUsers.open(
                 config.get(SftpConfig.USERS), identities, new FileAccess(files, identities, environment.clock()));
         server.onReload(users::reload);
-        SshServer ssh = SshServer.setUpDefaultServer();
+        SshListener ssh = (SshListener) org.apache.sshd.server.ServerBuilder.builder()
+                .factory(SshListener::new)
+                .build();
         // Added before the SSH server so that it closes after the sessions and waits for interrupted uploads to be
         // saved.
         ExecutorService salvages = server.addComponent(Executors.newThreadPerTaskExecutor(
@@ -148,7 +154,22 @@ public final class SftpServer {
         CoreModuleProperties.SERVER_IDENTIFICATION.set(ssh, "Kelp");
     }
 
-    private static void listen(ServerBuilder server, SftpConfig config, SshServer ssh) throws IOException {
+    /** An SSH server that can also listen on optional addresses. */
+    private static final class SshListener extends SshServer {
+        void tryBind(InetAddress host) {
+            try {
+                acceptor.bind(new InetSocketAddress(host, getPort()));
+            } catch (IOException e) {
+                LOG.warn(
+                        "cannot listen on {}:{}: {}; listening on the other addresses",
+                        host.getHostAddress(),
+                        getPort(),
+                        e.getMessage());
+            }
+        }
+    }
+
+    private static void listen(ServerBuilder server, SftpConfig config, SshListener ssh) throws IOException {
         List<InetSocketAddress> addresses = ListenAddresses.of(
                 config.server().listeners().bindHost(),
                 config.server().listeners().httpPort());
@@ -158,6 +179,8 @@ public final class SftpServer {
         ssh.setPort(config.server().listeners().httpPort());
         server.addComponent(() -> ssh.stop(true));
         ssh.start();
+        for (InetSocketAddress loopback : ListenAddresses.additionalLoopback(addresses))
+            ssh.tryBind(loopback.getAddress());
         server.withoutGrpc();
         server.opened(PROTOCOL, ssh.getPort());
         server.listen();

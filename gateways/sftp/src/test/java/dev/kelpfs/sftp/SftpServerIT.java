@@ -15,6 +15,9 @@ import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.identity.Identities;
+import dev.kelpfs.serving.Listeners;
+import dev.kelpfs.serving.Server;
+import dev.kelpfs.serving.ServerSettings;
 import dev.kelpfs.sftp.user.UsersFile;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
@@ -27,6 +30,10 @@ import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -39,6 +46,7 @@ import java.util.Base64;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.apache.sshd.client.SshClient;
 import org.apache.sshd.client.keyverifier.AcceptAllServerKeyVerifier;
@@ -54,6 +62,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs real clients against an in-process SFTP server. Tests are skipped if their client is not installed. */
 @ExtendWith(TestDirectories.class)
@@ -193,15 +203,19 @@ class SftpServerIT {
         }
     }
 
-    @Test
-    void interruptedUploadIsSavedNextToOldFile() throws Exception {
-        byte[] old = "the old content".getBytes(StandardCharsets.US_ASCII);
+    /** Since OpenSSH 9, scp overwrites a file in place and truncates it last. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void interruptedUploadIsSavedNextToOldFile(boolean truncatesFirst) throws Exception {
+        String name = "precious-" + truncatesFirst;
+        byte[] old = new Seed(7).bytes(200_000);
         byte[] part = new Seed(6).bytes(100_000);
         try (ClientSession session = login();
                 SftpClient files = SftpClientFactory.instance().createSftpClient(session)) {
-            files.put(new ByteArrayInputStream(old), "precious");
-            SftpClient.CloseableHandle upload =
-                    files.open("precious", EnumSet.of(OpenMode.Write, OpenMode.Create, OpenMode.Truncate));
+            files.put(new ByteArrayInputStream(old), name);
+            Set<OpenMode> modes = EnumSet.of(OpenMode.Write, OpenMode.Create);
+            if (truncatesFirst) modes.add(OpenMode.Truncate);
+            SftpClient.CloseableHandle upload = files.open(name, modes);
             files.write(upload, 0, part);
             session.close(true);
         }
@@ -210,9 +224,9 @@ class SftpServerIT {
             byte[] kept = Await.value(
                     "the partial upload is saved",
                     Await.MAX_TIMEOUT,
-                    () -> Optional.of(files.read("precious.part").readAllBytes()));
+                    () -> Optional.of(files.read(name + ".part").readAllBytes()));
             assertThat(kept).isEqualTo(part);
-            assertThat(files.read("precious").readAllBytes()).isEqualTo(old);
+            assertThat(files.read(name).readAllBytes()).isEqualTo(old);
         }
     }
 
@@ -313,6 +327,31 @@ class SftpServerIT {
             files.put(new ByteArrayInputStream(new byte[1]), "/../../escaped");
             assertThat(filer.find("/escaped")).isEmpty();
             assertThat(filer.find("/home/a/escaped")).isPresent();
+        }
+    }
+
+    @Test
+    void alsoListensOnLoopback() throws Exception {
+        Optional<InetAddress> external = NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
+                .findFirst();
+        assumeThat(external).as("this machine has no network").isPresent();
+        SftpConfig config = new SftpConfig(
+                new ServerSettings(
+                        external.orElseThrow().getHostAddress(),
+                        Listeners.ephemeral(external.orElseThrow().getHostAddress())),
+                Identities.NONE);
+        Server server = cluster.add(
+                        context -> SftpServer.start(config, context.files(), context.environment()),
+                        runtime::environment)
+                .server();
+
+        try (Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), server.address().httpPort())) {
+            assertThat(socket.getInputStream().readNBytes(8))
+                    .asString(StandardCharsets.US_ASCII)
+                    .isEqualTo("SSH-2.0-");
         }
     }
 

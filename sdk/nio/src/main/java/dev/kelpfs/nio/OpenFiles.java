@@ -173,8 +173,8 @@ final class OpenFiles {
             if (file.size() == 0 || file.isInDoubt()) return;
             requireIntact();
             EntryPath part = path.parent().child(path.name() + PART);
-            LOG.warn("the upload of {} was interrupted; saving its first {} bytes as {}", path, file.size(), part);
             file.completeAs(part);
+            LOG.warn("the upload of {} was interrupted; saved its first {} bytes as {}", path, file.size(), part);
         }
 
         private synchronized void close(boolean isInterrupted) throws IOException {

@@ -158,7 +158,8 @@ final class CopyHandler {
                 .setMtimeNs(now.getNano())
                 .setCtime(now.getEpochSecond())
                 .setCtimeNs(now.getNano());
-        if (replaced.isEmpty()) attributes.clearInode().setTtlSec(ttlSeconds);
+        if (template.getHardLinkId().isEmpty() || replaced.isEmpty()) attributes.clearInode();
+        if (replaced.isEmpty()) attributes.setTtlSec(ttlSeconds);
         // A source file that has child entries is also a directory. Clear the directory bits, because the copy is a
         // plain file.
         if (replaced.isEmpty() && EntryMode.isDirectory(source)) {

@@ -118,6 +118,9 @@ public record Modifications(Namespace namespace, ManifestWriter manifestWriter, 
                 && !request.getWriter().equals(entry.getExtendedMap().get(ModifiedEntry.WRITER_KEY)))
             throw new NamespaceException(
                     Reason.PRECONDITION_FAILED, path + " was taken over by another writer or closed by another client");
+        if (!request.getContentDigest().isEmpty()
+                && !request.getContentDigest().equals(ModifiedEntry.contentDigest(entry)))
+            throw new NamespaceException(Reason.PRECONDITION_FAILED, path + " was changed by another client");
         if (ModifiedEntry.changesData(request) && EntryMode.isDirectory(entry))
             throw new NamespaceException(Reason.IS_DIRECTORY, path + " is a directory");
         if (keepsData(request) && EntryContent.isRemoteOnly(entry))

@@ -4,6 +4,7 @@ import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.mount.filer.AttributeMapping;
 import dev.kelpfs.mount.kernel.FileAttributes;
 import dev.kelpfs.mount.kernel.KernelCache;
 import dev.kelpfs.mount.tree.Inode;
@@ -105,6 +106,14 @@ public final class CacheInvalidator implements AutoCloseable {
                 && from.equals(to)
                 && change.getOldEntry().getName().equals(change.getNewEntry().getName());
         if (isInPlace) {
+            long replaced = AttributeMapping.inode(change.getOldEntry());
+            if (replaced != AttributeMapping.inode(change.getNewEntry())) {
+                mount.nodes().find(from).ifPresent(directory -> {
+                    mount.nodes().removeFile(directory, change.getOldEntry().getName(), replaced);
+                    invalidate(directory, change.getOldEntry().getName());
+                });
+                mount.nodes().findLinked(replaced).ifPresent(this::expire);
+            }
             update(to, change.getNewEntry());
             return;
         }
@@ -202,6 +211,11 @@ public final class CacheInvalidator implements AutoCloseable {
         Optional<Entry> found = mount.remote().find(path.get().child(name));
         return found.filter(entry -> mount.attributes().of(entry).inode() == inode)
                 .isPresent();
+    }
+
+    private void expire(Inode node) {
+        node.expire(mount.ticker().nanos());
+        kernel.invalidateAttributes(node.id());
     }
 
     private void invalidate(Inode directory, String name) {

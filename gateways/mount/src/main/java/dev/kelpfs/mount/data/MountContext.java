@@ -93,10 +93,15 @@ public record MountContext(
      */
     public Entry require(Inode node) throws IOException {
         return withRenamesBlocked(() -> {
-            EntryPath path = path(node);
-            Entry entry = remote.find(path).orElseThrow(() -> FileApi.notFound(path));
-            if (node == nodes.root() || isEntryOf(node, entry)) return entry;
-            throw new ErrnoException(Errno.ESTALE, path + " was replaced by another client");
+            while (true) {
+                EntryPath path = path(node);
+                Optional<Entry> entry = remote.find(path);
+                if (entry.isPresent() && (node == nodes.root() || isEntryOf(node, entry.get()))) return entry.get();
+                // Another name of the file may be left, and the event for this one may still be in flight.
+                if (nodes.removeOneOfSeveralNames(node, path)) continue;
+                if (entry.isEmpty()) throw FileApi.notFound(path);
+                throw new ErrnoException(Errno.ESTALE, path + " was replaced by another client");
+            }
         });
     }
 

@@ -2,6 +2,7 @@ package dev.kelpfs.mount.data;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.fs.BlockPool;
+import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.fs.ReadSink;
 import dev.kelpfs.mount.filer.FileModes;
@@ -13,6 +14,7 @@ import dev.kelpfs.mount.tree.Inode;
 import dev.kelpfs.mount.tree.KnownNode;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.kelp.ChangeId;
 import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -33,6 +35,8 @@ public final class OpenInode {
     private final ReentrantLock lock = new ReentrantLock();
     private final OpenFile file;
     private final WriteMemory memory;
+    private final WriteSpool spool;
+    private final EntryPath openedAt;
 
     /** Bytes charged against the mount's write buffer limit. Guarded by {@code lock}. */
     private volatile long bufferedBytes;
@@ -40,24 +44,32 @@ public final class OpenInode {
     /** Chunks of an unlinked file, which this mount must delete after the last close. */
     private List<FileChunk> orphaned = List.of();
 
+    /** Whether this mount has removed the last link. */
+    private volatile boolean isOrphan;
+
     /** True if a commit failure was reported to an application and the file has not changed since. */
     private boolean isReported;
 
     private boolean isLocked;
 
+    /** Whether the spool may hold the uncommitted changes, so that it must learn of every attempt to commit them. */
+    private boolean isSpooled;
+
     /** The file's current record in the node log. */
     private @Nullable KnownNode recorded;
 
-    OpenInode(MountContext mount, Inode node, Entry entry, BlockPool readMemory, WriteMemory memory) {
+    OpenInode(MountContext mount, Inode node, Entry entry, BlockPool readMemory, WriteMemory memory, WriteSpool spool) {
+        this.spool = spool;
         this.mount = mount;
         this.node = node;
         this.memory = memory;
-        this.file = new OpenFile(
-                mount.remote(),
-                mount.writes(),
-                () -> mount.nodes().path(node).orElse(EntryPath.ROOT),
-                entry,
-                readMemory);
+        this.openedAt = mount.nodes().path(node).orElse(EntryPath.ROOT);
+        this.file = new OpenFile(mount.remote(), mount.writes(), this::dataPath, entry, readMemory);
+    }
+
+    /** Returns the path whose rules apply to new data. A deleted file stays under those of its bucket. */
+    private EntryPath dataPath() {
+        return mount.nodes().path(node).orElse(openedAt);
     }
 
     /** An operation that runs under the file's lock. */
@@ -183,7 +195,12 @@ public final class OpenInode {
 
     /** Reads up to {@code maxBytes} bytes, stopping at the end of the file. */
     public void read(long offset, int maxBytes, ReadSink to) throws IOException {
-        locked(() -> file.read(offset, maxBytes)).sendTo(to);
+        try {
+            locked(() -> file.read(offset, maxBytes)).sendTo(to);
+        } catch (IOException e) {
+            if (isOrphan || mount.find(node).isPresent()) throw e;
+            throw new ErrnoException(Errno.ESTALE, "the file was deleted or replaced by another client");
+        }
     }
 
     /**
@@ -252,6 +269,10 @@ public final class OpenInode {
         // Nothing to commit: an unlinked file is discarded on the last close.
         if (path.isEmpty()) return false;
         isReported = true;
+        if (isSpooled) {
+            ChangeId attempt = spool.beginAttempt(node.attributes().inode());
+            file.change(change -> change.setId(attempt));
+        }
         Freshness.Mark mark = mount.freshness().mark();
         if (!file.commit(path.get(), durable)) {
             // Another client wrote to the file concurrently, so the page cache may be missing those writes.
@@ -260,15 +281,51 @@ public final class OpenInode {
         } else node.setContentStamp(ContentStamp.of(file.stored()));
         mount.freshness().acceptChange(node, mount.attributes().of(file.stored()), mark);
         isReported = false;
+        unspool();
         return true;
     }
 
     /** Saves the uncommitted changes, so that a later mount can commit them. */
-    void saveTo(WriteSpool spool, EntryPath path) throws IOException {
+    void spool(EntryPath path) throws IOException {
         locked(() -> {
+            if (!hasChanges()) return false;
+            isSpooled = true;
             spool.save(
                     ContentStamp.of(file.stored()),
-                    file.changes().setPath(path.toString()).build());
+                    file.changes()
+                            .setPath(path.toString())
+                            .setInode(node.attributes().inode())
+                            .build(),
+                    file.doubt());
+            return true;
+        });
+    }
+
+    /** Commits the spooled changes, unless they have been committed or this mount has deleted the file since. */
+    void commitSpooled() throws IOException {
+        locked(() -> {
+            commit(false);
+            if (hasChanges() && !isOrphan) throw FileApi.notFound(openedAt);
+            return unspool();
+        });
+    }
+
+    private boolean unspool() throws IOException {
+        if (isSpooled) spool.remove(node.attributes().inode());
+        isSpooled = false;
+        return true;
+    }
+
+    /** Leaves changes that the filer has rejected for good to the spool, which keeps them under another name. */
+    void abandon() throws IOException {
+        locked(() -> {
+            spool(dataPath());
+            if (isSpooled) spool.adopt(node.attributes().inode());
+            isSpooled = false;
+            file.forgetChanges();
+            node.setContentStamp(0);
+            node.expire(mount.ticker().nanos());
+            mount.contentReplaced().accept(node);
             return true;
         });
     }
@@ -298,7 +355,10 @@ public final class OpenInode {
      * close.
      */
     void orphan(List<FileChunk> chunks) throws IOException {
-        locked(() -> orphaned = chunks);
+        locked(() -> {
+            isOrphan = true;
+            return orphaned = chunks;
+        });
     }
 
     /**

@@ -47,6 +47,9 @@ public final class OpenInodes {
         int openCount;
         /** True if a commit failed. The file then stays in the table even after the last close. */
         boolean hasFailedCommit;
+
+        /** Whether that failure would affect other files too. */
+        boolean isInOutage;
         /**
          * Whether the file was opened under a previous mount process. Its open count is then unknown, so
          * {@code openCount} is unreliable.
@@ -82,7 +85,7 @@ public final class OpenInodes {
         synchronized (files) {
             Opened opened = files.computeIfAbsent(node.id(), id -> {
                 mount.nodes().pin(node);
-                return new Opened(new OpenInode(mount, node, entry, readMemory, writeMemory), node);
+                return new Opened(new OpenInode(mount, node, entry, readMemory, writeMemory, spool), node);
             });
             opened.openCount++;
             return opened.file;
@@ -181,17 +184,20 @@ public final class OpenInodes {
     }
 
     /**
-     * Rejects opens for writing while any file has a failed commit pending. Many applications ignore errors from close,
-     * but none ignore errors from open.
+     * Rejects opens for writing while the file has a failed commit pending, or any file has one because of an outage.
+     * Many applications ignore errors from close, but none ignore errors from open.
+     *
+     * @param inode the file's inode number; 0 for a new file
      */
-    public void requireStorable() throws IOException {
-        if (spool.hasLeftovers()) {
+    public void requireStorable(long inode) throws IOException {
+        if (spool.blocks(inode)) {
             throw new IOException("writes saved in " + spool.directory()
                     + " have not been committed to the cluster yet; rejecting new writes until they are");
         }
         synchronized (files) {
             for (Opened opened : files.values()) {
-                if (!opened.hasFailedCommit) continue;
+                if (!opened.hasFailedCommit
+                        || !(opened.isInOutage || opened.node.attributes().inode() == inode)) continue;
                 throw new IOException(
                         mount.nodes().path(opened.node).map(EntryPath::toString).orElse("a file")
                                 + " has not been committed to the cluster yet; rejecting new writes until it is");
@@ -312,7 +318,7 @@ public final class OpenInodes {
         } catch (IOException e) {
             Optional<EntryPath> path = mount.nodes().path(opened.node);
             if (Failures.isTransient(e) && path.isPresent()) {
-                opened.file.saveTo(spool, path.get());
+                opened.file.spool(path.get());
                 LOG.error(
                         "failed to commit {}; the writes are saved in {} and will be retried continuously, even"
                                 + " after a restart",
@@ -320,6 +326,7 @@ public final class OpenInodes {
                         spool.directory());
                 synchronized (files) {
                     opened.hasFailedCommit = true;
+                    opened.isInOutage = Failures.isOutage(e);
                 }
             }
             throw e;
@@ -336,18 +343,29 @@ public final class OpenInodes {
         }
         for (Opened opened : waiting) {
             try {
-                opened.file.commit(false);
-                spool.remove(opened.node.attributes().inode());
-                LOG.info(
-                        "committed {} after retrying",
-                        mount.nodes().path(opened.node).map(EntryPath::toString).orElse("a deleted file"));
+                retry(opened);
                 synchronized (files) {
                     opened.hasFailedCommit = false;
                 }
                 evict(opened);
             } catch (IOException e) {
                 LOG.debug("commit retry failed: {}", e.getMessage());
+                synchronized (files) {
+                    opened.isInOutage = Failures.isOutage(e);
+                }
             }
+        }
+    }
+
+    private void retry(Opened opened) throws IOException {
+        try {
+            opened.file.commitSpooled();
+            LOG.info(
+                    "committed {} after retrying",
+                    mount.nodes().path(opened.node).map(EntryPath::toString).orElse("a deleted file"));
+        } catch (IOException e) {
+            if (Failures.isTransient(e)) throw e;
+            opened.file.abandon();
         }
     }
 

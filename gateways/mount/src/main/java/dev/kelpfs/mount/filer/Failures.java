@@ -1,13 +1,15 @@
 package dev.kelpfs.mount.filer;
 
-import dev.kelpfs.core.Rejection;
+import dev.kelpfs.client.KelpException;
 import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.ErrnoException;
 import dev.kelpfs.mount.kernel.StaleNodeException;
 import java.io.IOException;
+import java.util.Set;
 
 /** Maps filer errors to errno values. Stateless. */
 public final class Failures {
@@ -43,9 +45,19 @@ public final class Failures {
 
     /** Returns whether a change that failed may succeed later, or may already have taken effect. */
     public static boolean isTransient(IOException failure) {
-        int errno = errno(failure);
-        return errno == Errno.EIO
-                || errno == Errno.ENOSPC
-                || (failure instanceof Rejection rejection && !rejection.changedNothing());
+        if (failure instanceof FilerException rejected)
+            return !rejected.changedNothing() || rejected.reason() == Reason.BUSY || isOutage(rejected);
+        return errno(failure) == Errno.EIO;
+    }
+
+    /** Returns whether a failure lies with the cluster rather than with one file, so that other changes would fail too. */
+    public static boolean isOutage(Throwable failure) {
+        return switch (failure) {
+            case FilerException rejected ->
+                Set.of(Reason.UNREACHABLE, Reason.OUTCOME_UNKNOWN, Reason.NO_SPACE)
+                        .contains(rejected.reason());
+            case KelpException _ -> true;
+            default -> failure.getCause() != null && isOutage(failure.getCause());
+        };
     }
 }

@@ -207,6 +207,16 @@ public final class InodeTable {
         if (has(directory, name, inode)) displace(requireNonNull(link(directory, name)));
     }
 
+    /** Removes a file's name at a path unless it is the only one, and returns whether it did. */
+    public synchronized boolean removeOneOfSeveralNames(Inode file, EntryPath path) {
+        int names = extraLinks.getOrDefault(file, List.of()).size() + (file.parent == null ? 0 : 1);
+        Optional<Link> link = find(path.parent().toString())
+                .map(directory -> link(directory, path.name()))
+                .filter(found -> names > 1 && found.node() == file);
+        link.ifPresent(this::displace);
+        return link.isPresent();
+    }
+
     /** Returns whether a file has lost its name but is still in use. */
     public synchronized boolean isDisplaced(long inode) {
         return displaced.containsKey(inode);
