@@ -61,16 +61,18 @@ public final class ConditionalChanges {
                         entries(filer).rename(request.toBuilder().setId(id).build()));
     }
 
-    /** Partially updates a file or directory. A request that has an id is sent under no other. */
+    /** Partially updates a file or directory. A request whose id has a session is sent under no other. */
     public EntryOutcome modify(EntryModification request) throws FilerException {
         String operation = "modification of " + request.getPath();
         FilerCalls.Change<EntryOutcome> attempt = (filer, address, id) -> {
-            EntryModification sent = request.toBuilder().setId(id).build();
+            EntryModification sent = request.toBuilder().mergeId(id).build();
             return isSmall(sent)
                     ? modifications.call(filer.getChannel(), sent, remainingNanos(filer))
                     : entries(filer).modify(sent);
         };
-        return request.hasId() ? calls.change(operation, request.getId(), attempt) : change(operation, attempt);
+        return request.getId().getSession().isEmpty()
+                ? change(operation, attempt)
+                : calls.change(operation, request.getId(), attempt);
     }
 
     /** Returns the outcome of the change with an id, or empty if it was not committed and never will be. */

@@ -31,7 +31,6 @@ import dev.kelpfs.wire.filer.KvGetRequest;
 import dev.kelpfs.wire.filer.KvPutRequest;
 import dev.kelpfs.wire.filer.ListEntriesRequest;
 import dev.kelpfs.wire.filer.LookupDirectoryEntryRequest;
-import dev.kelpfs.wire.filer.PosixLockRequest;
 import dev.kelpfs.wire.filer.PosixLockResponse;
 import dev.kelpfs.wire.filer.SeaweedFilerGrpc.SeaweedFilerBlockingStub;
 import dev.kelpfs.wire.filer.StatisticsRequest;
@@ -382,17 +381,20 @@ public final class FilerClient implements AutoCloseable {
      *
      * <p>Source: docs/protocol/filer.md, File locks.
      */
-    public PosixLockResponse lock(PosixLockRequest request) throws FilerException {
+    public PosixLockResponse lock(FileLockRequest request) throws FilerException {
         return calls.call(
-                "lock request for " + request.getKey(),
+                "lock request for " + request.getRequest().getKey(),
                 (filer, address) -> extensions.call(
                         address,
                         () -> entries(filer)
-                                .lock(FileLockRequest.newBuilder()
-                                        .setRequest(request)
+                                .lock(request.toBuilder()
                                         .setSequence(lockSequence.incrementAndGet())
                                         .build()),
-                        () -> filer.posixLock(request)));
+                        () -> request.getStartsLease()
+                                ? PosixLockResponse.newBuilder()
+                                        .setGranted(true)
+                                        .build()
+                                : filer.posixLock(request.getRequest())));
     }
 
     /** Returns the value of a key in the filer's key-value store, or an empty value if the key does not exist. */

@@ -5,23 +5,28 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.fs.FileLocks;
+import dev.kelpfs.fs.FilerFiles;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.testkit.net.Flow;
 import dev.kelpfs.testkit.net.TcpProxy;
+import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.PosixLockOp;
 import dev.kelpfs.wire.filer.PosixLockRange;
 import dev.kelpfs.wire.filer.PosixLockRequest;
 import dev.kelpfs.wire.filer.PosixLockResponse;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
+import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.FileLockRequest;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -67,7 +72,7 @@ class FileLocksIT {
         first = cluster.filer("first", config -> config.with(FilerConfig.GROUP, "pair"));
         second = cluster.filer("second", config -> config.with(FilerConfig.GROUP, "pair"));
         client = FilerClient.connect(FilerClientOptions.of(first.address()));
-        observer = new FileLocks<>(client, FAST, 1);
+        observer = new FileLocks<>(client, FAST, 100);
     }
 
     @AfterAll
@@ -104,7 +109,7 @@ class FileLocksIT {
 
     @Test
     void renewalsNeitherDropNorRestoreLocks() throws Exception {
-        try (FileLocks<String> locks = new FileLocks<>(client, FAST, 3)) {
+        try (FileLocks<String> locks = new FileLocks<>(client, FAST, 300)) {
             locks.acquire("one", "/renewed", at(0), true);
             for (int i = 0; i < 100; i++) {
                 // A second open file with the same path shares the key.
@@ -127,7 +132,7 @@ class FileLocksIT {
                 FilerClient impatient = FilerClient.connect(FilerClientOptions.of(new ServerAddress(
                                 "127.0.0.1", 1, proxy.address().getPort()))
                         .withRetryTimeout(Duration.ZERO));
-                FileLocks<String> locks = new FileLocks<>(impatient, FAST, 4)) {
+                FileLocks<String> locks = new FileLocks<>(impatient, FAST, 400)) {
             locks.acquire("kept", "/kept", at(0), true);
             proxy.toSender(Flow.DROP);
             Future<Boolean> lost = threads.submit(() -> locks.acquire("lost", "/lost", at(0), true));
@@ -139,6 +144,30 @@ class FileLocksIT {
             Await.until("the lock is released", Await.MAX_TIMEOUT, () -> !isLocked("/lost", 0));
 
             assertThat(isLocked("/kept", 0)).isTrue();
+        }
+    }
+
+    @Test
+    void everyFilerRejectsACommitWhoseLeaseIsNotValid() throws Exception {
+        EntryPath path = EntryPath.parse("/fenced");
+        client.data().store(path.toString(), InputStream.nullInputStream(), Entry.getDefaultInstance());
+        try (FileLocks<String> locks = new FileLocks<>(client, FAST, 500)) {
+            locks.acquire("fenced", path.toString(), at(0), true);
+            int uid = 0;
+            for (Server filer : List.of(first, second)) {
+                try (FilerClient writer = FilerClient.connect(FilerClientOptions.of(filer.address()))) {
+                    FilerFiles files = new FilerFiles(writer, List.of());
+                    EntryModification.Builder change =
+                            EntryModification.newBuilder().setUid(++uid);
+                    change.getIdBuilder().setLease(locks.lease("fenced"));
+                    files.modify(path, change);
+                    change.setUid(99).getIdBuilder().setLease(77);
+
+                    assertThatThrownBy(() -> files.modify(path, change)).hasMessageContaining("fenced: the lease");
+                    assertThat(files.find(path).orElseThrow().getAttributes().getUid())
+                            .isEqualTo(uid);
+                }
+            }
         }
     }
 

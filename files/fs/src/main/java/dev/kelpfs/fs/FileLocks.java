@@ -4,10 +4,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.wire.filer.PosixLockOp;
 import dev.kelpfs.wire.filer.PosixLockRange;
 import dev.kelpfs.wire.filer.PosixLockRequest;
 import dev.kelpfs.wire.filer.PosixLockResponse;
+import dev.kelpfs.wire.kelp.FileLockRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -42,16 +45,25 @@ public final class FileLocks<F> implements AutoCloseable {
     private static final int STRIPES = 64;
 
     /** The locks on one file. Its key stays fixed while it is locked, even if the file is renamed. */
-    private record LockedFile(String key, List<PosixLockRange> ranges) {}
+    private record LockedFile(String key, long session, List<PosixLockRange> ranges) {}
 
     private final FilerClient filer;
     private final Ticker ticker;
-    private final long session;
+
+    /** Held while a lease is started, so that no lock is requested under it before. */
+    private final Lock starting = new ReentrantLock();
+
+    /** Changes whenever its lease is lost. */
+    @GuardedBy("this")
+    private long session;
+
+    @GuardedBy("this")
+    private boolean hasLease;
 
     @GuardedBy("this")
     private final Map<F, LockedFile> held = new HashMap<>();
 
-    /** Several open files can have the same key. */
+    /** The files that are locked by the current session. Several open files can have the same key. */
     @GuardedBy("this")
     private final Map<String, Set<F>> filesByKey = new HashMap<>();
 
@@ -69,7 +81,7 @@ public final class FileLocks<F> implements AutoCloseable {
     /**
      * Creates an empty set of locks.
      *
-     * @param session a random id, which is set in every range
+     * @param session a random id; later sessions count up from it
      */
     public FileLocks(FilerClient filer, Ticker ticker, long session) {
         this.filer = filer;
@@ -79,12 +91,13 @@ public final class FileLocks<F> implements AutoCloseable {
 
     /** Returns a lock that prevents acquiring a range. Its process id is 0 if another client holds it. */
     public Optional<PosixLockRange> findConflict(F file, String path, PosixLockRange range) throws IOException {
-        PosixLockResponse result =
-                filer.lock(request(PosixLockOp.GET_LK, key(file, path), range).build());
+        long own = session();
+        PosixLockResponse result = filer.lock(
+                request(PosixLockOp.GET_LK, key(file, path), range, own).build());
         if (!result.getHasConflict()) return Optional.empty();
         PosixLockRange found = result.getConflict();
         return Optional.of(
-                found.getSid() == session ? found : found.toBuilder().clearPid().build());
+                found.getSid() == own ? found : found.toBuilder().clearPid().build());
     }
 
     /**
@@ -92,6 +105,7 @@ public final class FileLocks<F> implements AutoCloseable {
      *
      * @param waits whether to block while another owner holds a conflicting lock
      * @return false if another owner does
+     * @throws IOException also if the owner has lost other locks on the file, until it releases them
      */
     public boolean acquire(F file, String path, PosixLockRange range, boolean waits)
             throws IOException, InterruptedException {
@@ -114,13 +128,87 @@ public final class FileLocks<F> implements AutoCloseable {
     }
 
     private PosixLockResponse tryLock(F file, String key, PosixLockRange range) throws IOException {
+        Optional<PosixLockRange> lost = findLost(file, range);
+        if (lost.isPresent())
+            return PosixLockResponse.newBuilder()
+                    .setHasConflict(true)
+                    .setConflict(lost.get())
+                    .build();
+        OptionalLong lease = startLease();
+        if (lease.isEmpty()) return PosixLockResponse.getDefaultInstance();
+        long own = lease.getAsLong();
         return inOrder(key, () -> {
-            PosixLockResponse result =
-                    filer.lock(request(PosixLockOp.TRY_LOCK, key, range).build());
-            if (result.getGranted())
-                add(file, key, range.toBuilder().setSid(session).build());
-            return result;
+            PosixLockResponse result = sendUnderLease(request(PosixLockOp.TRY_LOCK, key, range, own));
+            boolean isStale = result.getGranted()
+                    && !add(file, key, range.toBuilder().setSid(own).build());
+            return isStale ? PosixLockResponse.getDefaultInstance() : result;
         });
+    }
+
+    /** Returns a lost lock that its owner has not released. A new lock would let that owner's writes through. */
+    private synchronized Optional<PosixLockRange> findLost(F file, PosixLockRange requested) throws IOException {
+        if (!isLost(file)) return Optional.empty();
+        LockedFile locked = Objects.requireNonNull(held.get(file));
+        if (locked.ranges.stream().anyMatch(lock -> lock.getOwner() == requested.getOwner()))
+            throw new IOException("the locks on " + locked.key + " have expired, and must be released first");
+        return Optional.of(locked.ranges.get(0));
+    }
+
+    /** Returns the current session once it has a lease, or empty if the request must be repeated. */
+    private OptionalLong startLease() throws IOException {
+        starting.lock();
+        try {
+            long own;
+            synchronized (this) {
+                if (hasLease) return OptionalLong.of(session);
+                own = ++session;
+            }
+            FileLockRequest.Builder start =
+                    request(PosixLockOp.KEEP_ALIVE, "", PosixLockRange.getDefaultInstance(), own);
+            if (!filer.lock(start.setStartsLease(true).build()).getGranted()) return OptionalLong.empty();
+            synchronized (this) {
+                hasLease = true;
+            }
+            return OptionalLong.of(own);
+        } finally {
+            starting.unlock();
+        }
+    }
+
+    /** Sends a request, and returns an empty response if its session has lost its lease. */
+    private PosixLockResponse sendUnderLease(FileLockRequest.Builder request) throws IOException {
+        synchronized (this) {
+            if (!hasLease || request.getRequest().getLock().getSid() != session)
+                return PosixLockResponse.getDefaultInstance();
+            request.setLockedFiles(filesByKey.size());
+        }
+        try {
+            return filer.lock(request.build());
+        } catch (FilerException e) {
+            if (e.reason() != FilerException.Reason.PRECONDITION_FAILED) throw e;
+            synchronized (this) {
+                if (request.getRequest().getLock().getSid() == session) {
+                    hasLease = false;
+                    filesByKey.clear();
+                }
+            }
+            return PosixLockResponse.getDefaultInstance();
+        }
+    }
+
+    private synchronized long session() {
+        return session;
+    }
+
+    /** Returns the lease that a commit to the file must name, so that the filer rejects it if its locks are lost; or 0. */
+    public synchronized long lease(F file) {
+        LockedFile locked = held.get(file);
+        return locked == null ? 0 : locked.session;
+    }
+
+    /** Returns whether the file has locks that are known to have expired. */
+    public synchronized boolean isLost(F file) {
+        return isLocked(file) && (!hasLease || lease(file) != session);
     }
 
     /** Releases a range. If the filer is unreachable, the release is repeated with each renewal. */
@@ -128,7 +216,7 @@ public final class FileLocks<F> implements AutoCloseable {
         String key = key(file, path);
         inOrder(key, () -> {
             remove(file, range);
-            return filer.lock(request(PosixLockOp.UNLOCK, key, range).build());
+            return filer.lock(request(PosixLockOp.UNLOCK, key, range, session()).build());
         });
     }
 
@@ -149,7 +237,7 @@ public final class FileLocks<F> implements AutoCloseable {
         inOrder(
                 key,
                 () -> remove(file, all)
-                        ? filer.lock(request(operation, key, all).build())
+                        ? filer.lock(request(operation, key, all, session()).build())
                         : PosixLockResponse.getDefaultInstance());
     }
 
@@ -158,11 +246,13 @@ public final class FileLocks<F> implements AutoCloseable {
         return held.containsKey(file);
     }
 
-    private PosixLockRequest.Builder request(PosixLockOp operation, String key, PosixLockRange range) {
-        return PosixLockRequest.newBuilder()
-                .setOp(operation)
-                .setKey(key)
-                .setLock(range.toBuilder().setSid(session));
+    private static FileLockRequest.Builder request(
+            PosixLockOp operation, String key, PosixLockRange range, long session) {
+        return FileLockRequest.newBuilder()
+                .setRequest(PosixLockRequest.newBuilder()
+                        .setOp(operation)
+                        .setKey(key)
+                        .setLock(range.toBuilder().setSid(session)));
     }
 
     /** Sends a request and records its result. */
@@ -193,12 +283,20 @@ public final class FileLocks<F> implements AutoCloseable {
         return locked == null ? path : locked.key;
     }
 
-    private synchronized void add(F file, String key, PosixLockRange lock) {
+    /** Records a granted lock, and returns false instead if a lease has been lost in the meantime. */
+    private synchronized boolean add(F file, String key, PosixLockRange lock) {
+        if (!hasLease || lock.getSid() != session) return false;
+        if (isLost(file)) {
+            markUnsettled(key);
+            return false;
+        }
         remove(file, lock);
-        LockedFile locked = held.computeIfAbsent(file, unlocked -> new LockedFile(key, new ArrayList<>()));
+        LockedFile locked =
+                held.computeIfAbsent(file, unlocked -> new LockedFile(key, lock.getSid(), new ArrayList<>()));
         locked.ranges.add(lock);
         filesByKey.computeIfAbsent(locked.key, unlocked -> new HashSet<>()).add(file);
         startRenewal();
+        return true;
     }
 
     private synchronized void startRenewal() {
@@ -250,14 +348,14 @@ public final class FileLocks<F> implements AutoCloseable {
     /** Replaces the session's locks on the filer with those that this client holds, and renews them. */
     private void settle(String key) throws IOException {
         inOrder(key, () -> {
-            PosixLockRequest.Builder request =
-                    request(PosixLockOp.KEEP_ALIVE, key, PosixLockRange.getDefaultInstance());
+            FileLockRequest.Builder request;
             synchronized (this) {
+                request = request(PosixLockOp.KEEP_ALIVE, key, PosixLockRange.getDefaultInstance(), session);
                 unsettled.remove(key);
                 for (F file : filesByKey.getOrDefault(key, Set.of()))
-                    request.addAllLocks(Objects.requireNonNull(held.get(file)).ranges);
+                    request.getRequestBuilder().addAllLocks(Objects.requireNonNull(held.get(file)).ranges);
             }
-            return filer.lock(request.build());
+            return sendUnderLease(request);
         });
     }
 

@@ -96,6 +96,7 @@ public final class OpenFile {
     private long overwrittenBytes;
 
     private ByteString writer = ByteString.EMPTY;
+    private long lease;
 
     /** Whether a failed commit may have taken effect, so that the entry may reference the uploaded chunks. */
     private boolean isInDoubt;
@@ -124,6 +125,16 @@ public final class OpenFile {
     /** Makes every commit fail with PRECONDITION_FAILED unless the file's {@link ModifiedEntry#WRITER_KEY} is this id. */
     public void requireWriter(ByteString id) {
         writer = id;
+    }
+
+    /** Makes the next commits fail with PRECONDITION_FAILED if this {@linkplain FileLocks#lease lease} is lost; 0 for none. */
+    public void requireLease(long id) {
+        lease = id;
+    }
+
+    /** Makes the pending changes fail with PRECONDITION_FAILED if another client changes the data first. */
+    public void requireUnchanged() {
+        if (pending != null) pending.setContentDigest(ModifiedEntry.contentDigest(entry));
     }
 
     /** Returns the length in bytes, including uncommitted changes. */
@@ -431,6 +442,7 @@ public final class OpenFile {
             options.setId(pending.getId());
             pending.clearId();
         }
+        if (lease != 0) options.getIdBuilder().setLease(lease);
         List<FileChunk> merged = storeMerged(at);
         if (!merged.isEmpty()) {
             EntryModification.Builder change = changes().clearPieces().addAllChunks(merged);

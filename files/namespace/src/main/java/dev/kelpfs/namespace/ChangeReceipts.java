@@ -8,6 +8,7 @@ import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.ConflictException;
 import dev.kelpfs.namespace.changelog.MetadataUnavailableException;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
+import dev.kelpfs.namespace.lock.StoredLeases;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.Journal;
 import dev.kelpfs.namespace.store.JournalRecord;
@@ -49,6 +50,7 @@ public final class ChangeReceipts {
     private final EntryStore store;
     private final ChangeLog log;
     private final InstantSource clock;
+    private final StoredLeases leases;
 
     /** One lock per session. No other lock is acquired while one of these is held. */
     private final PathLocks locks = new PathLocks();
@@ -62,6 +64,12 @@ public final class ChangeReceipts {
         this.store = store;
         this.log = log;
         this.clock = clock;
+        this.leases = new StoredLeases(log);
+    }
+
+    /** Returns the leases that a change's id can name. */
+    public StoredLeases leases() {
+        return leases;
     }
 
     /** Returns whether an id is well-formed. */
@@ -75,6 +83,7 @@ public final class ChangeReceipts {
      * @param outcome what the receipt holds; empty if the change continues with another transaction
      * @return the transaction's events
      * @throws MetadataUnavailableException also if the change was already committed or aborted
+     * @throws StoredLeases.LeaseLostException if the id names a lease that is not valid
      */
     public List<SubscribeMetadataResponse> commit(
             StoreTransaction transaction, ChangeId id, Optional<EntryOutcome> outcome) throws IOException {
@@ -84,7 +93,7 @@ public final class ChangeReceipts {
                 throw new MetadataUnavailableException("a change with this id was already committed or aborted");
             if (outcome.isPresent())
                 write(transaction, id, last, ChangeReceipt.newBuilder().setOutcome(outcome.get()));
-            return log.commit(transaction);
+            return id.getLease() == 0 ? log.commit(transaction) : leases.commit(transaction, id.getLease());
         } catch (MetadataUnavailableException e) {
             throw e.forChangeWithId();
         }

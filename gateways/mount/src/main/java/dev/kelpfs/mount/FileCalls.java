@@ -19,9 +19,12 @@ import dev.kelpfs.mount.tree.Inode;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Handles requests that open, read and write files. Thread-safe. */
 final class FileCalls {
+    private static final Logger LOG = LoggerFactory.getLogger(FileCalls.class);
     private static final int PERMISSIONS = 07777;
     private static final int SEEK_DATA = 3;
 
@@ -143,17 +146,23 @@ final class FileCalls {
     }
 
     void flush(FuseRequest request) throws IOException {
-        files.flush(mount.nodes().get(request.node()));
-        locks.release(mount.nodes().get(request.node()), request.longAt(16), false);
+        locks.flushAndRelease(mount.nodes().get(request.node()), request.longAt(16), false);
+        file(request).requireNoLostWrites();
     }
 
     void sync(FuseRequest request) throws IOException {
         file(request).commit(true);
+        file(request).requireNoLostWrites();
     }
 
     void release(FuseRequest request) throws IOException {
         Inode node = mount.nodes().get(request.node());
-        if ((request.intAt(12) & OpenFlags.FREES_LOCK) != 0) locks.release(node, request.longAt(16), true);
+        try {
+            if ((request.intAt(12) & OpenFlags.FREES_LOCK) != 0) locks.flushAndRelease(node, request.longAt(16), true);
+        } catch (IOException e) {
+            // The kernel ignores the result, and the lock expires or is released by the next renewal.
+            LOG.debug("failed to commit and unlock a closed file", e);
+        }
         files.release(node);
     }
 

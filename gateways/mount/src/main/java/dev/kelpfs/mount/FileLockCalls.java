@@ -38,11 +38,10 @@ final class FileLockCalls {
     /**
      * Creates the handler.
      *
-     * @param held the locks by node ID
      * @param session a random ID for this mount
      */
-    FileLockCalls(MountContext mount, OpenInodes files, FileLocks<Long> held, long session) {
-        this.held = held;
+    FileLockCalls(MountContext mount, OpenInodes files, long session) {
+        this.held = mount.locks();
         this.mount = mount;
         this.files = files;
         this.session = session;
@@ -117,20 +116,31 @@ final class FileLockCalls {
     private void unlock(Inode node, String key, PosixLockRange range) throws IOException {
         Optional<OpenInode> open = files.find(node);
         try {
-            if (open.isPresent()) open.get().commit(false);
+            if (open.isPresent()) open.get().commitBeforeUnlock();
         } finally {
             held.release(node.id(), key, range);
         }
     }
 
     /**
-     * Releases an owner's locks when a file is closed.
+     * Commits a file that is being closed, and then releases an owner's locks even if that has failed.
      *
      * @param isFlock true for locks of the open file ({@code flock}), false for locks of the process ({@code fcntl})
      */
-    void release(Inode node, long owner, boolean isFlock) throws IOException {
-        if (!held.isLocked(node.id())) return;
+    void flushAndRelease(Inode node, long owner, boolean isFlock) throws IOException {
+        if (!held.isLocked(node.id())) {
+            files.flush(node);
+            return;
+        }
         MustWaitException.check();
-        held.releaseOwner(node.id(), owner, isFlock);
+        try {
+            files.flush(node);
+        } catch (IOException e) {
+            Optional<OpenInode> open = files.find(node);
+            if (open.isPresent()) open.get().unlockedAfter(e);
+            throw e;
+        } finally {
+            held.releaseOwner(node.id(), owner, isFlock);
+        }
     }
 }

@@ -71,13 +71,12 @@ public final class Mount implements AutoCloseable {
             OpenInodes files,
             WriteSpool spool,
             DirectoryTimes times,
-            FileLocks<Long> locks,
             CacheInvalidator changes,
             ExecutorService threads) {
         this.kernel = kernel;
         this.files = files;
         this.times = times;
-        this.locks = locks;
+        this.locks = mount.locks();
         this.changes = changes;
         this.threads = threads;
         this.log = mount.log();
@@ -119,6 +118,7 @@ public final class Mount implements AutoCloseable {
                 Thread.ofVirtual().name("mount-data-", 0).factory());
         // Requests start arriving as soon as the directory is mounted.
         CompletableFuture<KernelCache> mounted = new CompletableFuture<>();
+        long session = random.nextLong(1, Long.MAX_VALUE / 2);
         MountContext mount = new MountContext(
                 new ClusterFiles(filer, random.nextInt(1, Integer.MAX_VALUE)),
                 nodes,
@@ -127,6 +127,7 @@ public final class Mount implements AutoCloseable {
                 clock,
                 ticker,
                 new Freshness(ticker, options.validNanos()),
+                new FileLocks<>(filer, ticker, session),
                 NodeLog.create(disk, record),
                 threads,
                 new OpenFile.Settings(data(options), MAX_UPLOADS, threads, clock),
@@ -140,9 +141,8 @@ public final class Mount implements AutoCloseable {
         NamespaceCalls namespace = new NamespaceCalls(mount, files, times, random);
         DirectoryCalls directories = new DirectoryCalls(
                 mount, files, times, path -> !options.showsSystem() && SYSTEM.contains(path.toString()));
-        long session = random.nextLong(1, Long.MAX_VALUE);
-        FileLocks<Long> held = new FileLocks<>(filer, ticker, session);
-        FileLockCalls locks = new FileLockCalls(mount, files, held, session);
+
+        FileLockCalls locks = new FileLockCalls(mount, files, session);
         FileSystemCalls calls = new FileSystemCalls(
                 nodes,
                 namespace,
@@ -160,8 +160,7 @@ public final class Mount implements AutoCloseable {
         mounted.complete(kernel);
         KernelReadAhead.increase(disk, options.directory());
         if (!restart.command().isEmpty()) kernel.startWatchdog(restart);
-        return new Mount(
-                mount, kernel, files, spool, times, held, CacheInvalidator.start(mount, files, kernel), threads);
+        return new Mount(mount, kernel, files, spool, times, CacheInvalidator.start(mount, files, kernel), threads);
     }
 
     /** Returns how data is stored: uncompressed, since a volume server would inflate a whole chunk for every range read. */

@@ -43,6 +43,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -54,6 +55,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -63,6 +65,21 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Uses mounts in this process while other clients change their files and their connections fail. */
 @ExtendWith(TestDirectories.class)
 class MountedFilesIT {
+    private static final AtomicLong SKIPPED_NANOS = new AtomicLong();
+
+    /** Lets leases expire without waiting for them. */
+    private static final Ticker FILER_TICKER = new Ticker() {
+        @Override
+        public long nanos() {
+            return System.nanoTime() + SKIPPED_NANOS.get();
+        }
+
+        @Override
+        public void sleep(Duration time) throws InterruptedException {
+            Ticker.system().sleep(time);
+        }
+    };
+
     private static TestDirectory directory;
     private static ClusterRuntime runtime;
     private static Cluster cluster;
@@ -146,8 +163,10 @@ class MountedFilesIT {
         cluster = new ClusterBuilder(runtime::environment)
                 .add(ClusterBuilder.master(directory.resolve("master"), identity()))
                 .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), identity()))
-                .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
                 .start();
+        cluster.add(
+                ClusterBuilder.filer(directory.resolve("filer"), identity()),
+                () -> runtime.environment(runtime.disk(), FILER_TICKER));
         other = FilerClient.connect(FilerClientOptions.of(cluster.filer().address()));
         mounted = new Mounted("shared");
     }
@@ -268,6 +287,38 @@ class MountedFilesIT {
             Files.setLastModifiedTime(copy, time);
         }
         assertThat(Files.getLastModifiedTime(mounted.resolve("copy"))).isEqualTo(time);
+    }
+
+    @Test
+    void writesUnderALockThatWentToAnotherClientAreRejected() throws Exception {
+        store("/locked", "0".getBytes(UTF_8));
+        try (Mounted paused = new Mounted("paused");
+                FileChannel stale = FileChannel.open(paused.resolve("locked"), WRITE);
+                FileChannel next = FileChannel.open(mounted.resolve("locked"), WRITE)) {
+            FileLock lost = stale.lock(0, 1, false);
+            stale.write(UTF_8.encode("1"), 0);
+            stale.force(true);
+            Await.until("the lock goes to another mount", Await.MAX_TIMEOUT, () -> {
+                SKIPPED_NANOS.addAndGet(Duration.ofSeconds(20).toNanos());
+                try (FileLock lock = next.tryLock(0, 1, false)) {
+                    return lock != null && next.write(UTF_8.encode("2"), 0) == 1;
+                }
+            });
+
+            stale.write(UTF_8.encode("3"), 0);
+            assertThatThrownBy(() -> stale.force(true)).isInstanceOf(IOException.class);
+            assertThatThrownBy(lost::release).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> stale.force(true))
+                    .as("the discarded writes are reported")
+                    .isInstanceOf(IOException.class);
+            assertThat(content("/locked")).isEqualTo("2");
+
+            try (FileChannel again = FileChannel.open(paused.resolve("locked"), WRITE)) {
+                again.lock(1, 1, false);
+                again.write(UTF_8.encode("4"), 1);
+            }
+        }
+        assertThat(content("/locked")).isEqualTo("24");
     }
 
     /** Leaves an append to a file with the content "0" in the spool of an unmounted directory. */

@@ -332,7 +332,7 @@ public final class KelpFileChannel extends FileChannel {
 
     boolean holds(KelpFileLock lock) {
         synchronized (shared) {
-            return shared.heldLocks.contains(lock);
+            return shared.heldLocks.contains(lock) && !open.locks.orElseThrow().isLost(shared);
         }
     }
 
@@ -341,7 +341,9 @@ public final class KelpFileChannel extends FileChannel {
         locked(() -> {
             if (!shared.heldLocks.remove(lock)) return false;
             try {
-                return commit(false);
+                requireNoLostWrites();
+                shared.commitOrDiscard();
+                return true;
             } finally {
                 open.locks.orElseThrow().release(shared, shared.path().toString(), lock.range);
             }

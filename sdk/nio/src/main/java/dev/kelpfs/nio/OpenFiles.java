@@ -117,6 +117,7 @@ final class OpenFiles {
             renames.readLock().lock();
             try {
                 if (isDeleted) return;
+                locks.ifPresent(held -> file.requireLease(held.lease(this)));
                 if (isTransfer && file.hasChanges()) file.complete(path, durable);
                 else file.commit(path, durable);
                 isReserved = false;
@@ -131,8 +132,8 @@ final class OpenFiles {
             uncommitted.add(channel);
         }
 
-        /** Commits for a closing channel. What its caller is told has failed must not be committed by another one. */
-        private synchronized void commitOrDiscard() throws IOException {
+        /** Commits before a close or an unlock. What has failed must not be committed later, or without the lock. */
+        synchronized void commitOrDiscard() throws IOException {
             try {
                 commit(false);
             } catch (IOException e) {

@@ -16,6 +16,7 @@ import dev.kelpfs.namespace.RenameOptions;
 import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.namespace.Written;
 import dev.kelpfs.namespace.changelog.Origin;
+import dev.kelpfs.namespace.lock.StoredLeases.LeaseLostException;
 import dev.kelpfs.rpc.ResponseTrailers;
 import dev.kelpfs.wire.filer.AssignVolumeRequest;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
@@ -209,6 +210,10 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
             return Modifications.outcome(modifications.modify(EntryPath.parse(request.getPath()), request));
         } catch (NamespaceException e) {
             return rejection(e).build();
+        } catch (LeaseLostException e) {
+            return rejection(new NamespaceException(
+                            Reason.PRECONDITION_FAILED, request.getPath() + ": " + e.getMessage()))
+                    .build();
         }
     }
 

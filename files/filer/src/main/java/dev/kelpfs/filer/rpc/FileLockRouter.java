@@ -106,7 +106,8 @@ public final class FileLockRouter {
             sinceNanos = leader.get().sinceNanos();
             table = null;
         }
-        if (table == null) table = new FileLockTable(log, ticker, random.nextLong(), sinceNanos);
+        if (table == null)
+            table = new FileLockTable(log, namespace.receipts().leases(), ticker, random.nextLong(), sinceNanos);
         return table;
     }
 

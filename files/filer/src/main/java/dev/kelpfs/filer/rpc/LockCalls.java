@@ -126,6 +126,14 @@ final class LockCalls {
                     .withDescription("lock request " + ordered.getSequence() + " for " + file + " is stale")
                     .asException();
         }
+        if (ordered.getStartsLease() && !files.startLease(lock.getSid()))
+            throw Status.RESOURCE_EXHAUSTED
+                    .withDescription("too many clients hold file locks")
+                    .asException();
+        if (ordered.hasLockedFiles() && !files.renewLease(lock.getSid(), ordered.getLockedFiles()))
+            throw Status.FAILED_PRECONDITION
+                    .withDescription("the lease of the session's file locks has expired")
+                    .asException();
         PosixLockResponse.Builder response = PosixLockResponse.newBuilder();
         switch (request.getOp()) {
             case TRY_LOCK -> {
@@ -155,6 +163,10 @@ final class LockCalls {
                         .withDescription("unknown lock operation")
                         .asException();
         }
-        return response.build();
+        // This may have been the last file that the session had to reclaim.
+        if (ordered.hasLockedFiles()) files.renewLease(lock.getSid(), ordered.getLockedFiles());
+        // The filer confirms the start of a lease, since the response to a request that must be repeated is empty.
+        return response.setGranted(response.getGranted() || ordered.getStartsLease())
+                .build();
     }
 }

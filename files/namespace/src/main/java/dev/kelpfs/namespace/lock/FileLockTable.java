@@ -9,6 +9,7 @@ import dev.kelpfs.namespace.changelog.StoreTransaction;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The {@link FileLocks} of one leader or one run of a filer. While locks may be held, the key {@code kelp.file-locks} has the
@@ -25,6 +26,10 @@ public final class FileLockTable {
     private final Ticker ticker;
     private final ByteString id;
     private final FileLocks locks;
+    private final StoredLeases leases;
+
+    @GuardedBy("this")
+    private Set<Long> storedLeases;
 
     /** The value that this table last read or wrote; empty if none. */
     @GuardedBy("this")
@@ -41,13 +46,17 @@ public final class FileLockTable {
      *
      * @param startNanos when this filer became responsible for the locks
      */
-    public FileLockTable(ChangeLog log, Ticker ticker, long id, long startNanos) throws IOException {
+    public FileLockTable(ChangeLog log, StoredLeases leases, Ticker ticker, long id, long startNanos)
+            throws IOException {
         this.log = log;
         this.ticker = ticker;
         this.id = ByteString.copyFromUtf8(Long.toHexString(id));
         this.known = read(log.begin());
         this.locks = known.isEmpty() ? FileLocks.withoutGracePeriod(ticker) : new FileLocks(ticker, startNanos);
         this.usedNanos = startNanos;
+        this.leases = leases;
+        this.storedLeases = leases.read();
+        locks.inherit(storedLeases);
     }
 
     /** Returns whether the local store has the key. Does not wait for other filers. */
@@ -78,7 +87,13 @@ public final class FileLockTable {
             isMarked = true;
         }
         if (mayLock) usedNanos = ticker.nanos();
-        return Optional.of(request.run(locks));
+        T response = request.run(locks);
+        // A lease must be revoked in the store before a client learns that it has one of its locks.
+        if (!locks.leases().equals(storedLeases)) {
+            if (!leases.replace(storedLeases, locks.leases())) return Optional.empty();
+            storedLeases = Set.copyOf(locks.leases());
+        }
+        return Optional.of(response);
     }
 
     /** Removes the key if no lock is held, and none can be reclaimed any more. */

@@ -5,13 +5,16 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.wire.filer.PosixLockRange;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 
 /**
  * POSIX byte-range and whole-file locks for applications on mount clients. The locks are held only in memory. Clients
@@ -25,6 +28,8 @@ public final class FileLocks {
     private static final int MAX_LOCKS_PER_FILE = 100_000;
     /** Bounds the memory for sequence numbers. Those of held locks stay, because every renewal refreshes them. */
     private static final int MAX_SEQUENCES = 100_000;
+
+    private static final int MAX_LEASES = 20_000;
 
     private record Holder(String file, long session) {}
 
@@ -40,6 +45,17 @@ public final class FileLocks {
     /** The sequence number of each session's last request for a file. */
     @GuardedBy("this")
     private final SequencedMap<Holder, Long> sequences = new LinkedHashMap<>();
+
+    /** The sessions whose changes are accepted. */
+    @GuardedBy("this")
+    private final Set<Long> leases = new HashSet<>();
+
+    /**
+     * The leases whose locks this table has dropped or never had, with the files reclaimed since. They can recover until
+     * the next lock is granted, which may be one of theirs.
+     */
+    @GuardedBy("this")
+    private final Map<Long, Set<String>> lapsed = new HashMap<>();
 
     public FileLocks(Ticker ticker) {
         this(ticker, ticker.nanos());
@@ -64,6 +80,54 @@ public final class FileLocks {
     synchronized boolean isIdle() {
         expireSessions();
         return files.isEmpty() && ticker.since(startNanos).compareTo(GRACE_PERIOD) >= 0;
+    }
+
+    /** Adds the leases of an earlier table, whose sessions must reclaim their locks. */
+    synchronized void inherit(Set<Long> earlier) {
+        leases.addAll(earlier);
+        for (long session : earlier) lapsed.put(session, new HashSet<>());
+    }
+
+    synchronized Set<Long> leases() {
+        return Collections.unmodifiableSet(leases);
+    }
+
+    /** Starts a session's lease, and returns false if there are too many. */
+    public synchronized boolean startLease(long session) {
+        keepAlive(session);
+        if (leases.size() >= MAX_LEASES) revokeLapsed();
+        if (leases.size() >= MAX_LEASES) return false;
+        leases.add(session);
+        return true;
+    }
+
+    /**
+     * Renews a session's lease, and returns false if it is lost.
+     *
+     * @param lockedFiles the number of files that the session must have reclaimed for a lapsed lease to recover
+     */
+    public synchronized boolean renewLease(long session, int lockedFiles) {
+        if (!leases.contains(session)) return false;
+        keepAlive(session);
+        Set<String> reclaimed = lapsed.get(session);
+        if (reclaimed != null && reclaimed.size() >= lockedFiles) {
+            reclaimed.removeIf(file -> !holds(session, file));
+            if (reclaimed.size() >= lockedFiles) lapsed.remove(session);
+        }
+        return true;
+    }
+
+    private synchronized boolean holds(long session, String file) {
+        return files.getOrDefault(file, List.of()).stream().anyMatch(lock -> lock.getSid() == session);
+    }
+
+    @GuardedBy("this")
+    private void revokeLapsed() {
+        for (long session : lapsed.keySet()) {
+            leases.remove(session);
+            dropLocks(session);
+        }
+        lapsed.clear();
     }
 
     /** The result of a lock request. */
@@ -95,6 +159,9 @@ public final class FileLocks {
         if (ticker.since(startNanos).compareTo(GRACE_PERIOD) < 0) return new Result.RetryLater();
         Optional<PosixLockRange> conflict = conflict(file, requested);
         if (conflict.isPresent()) return new Result.Conflict(conflict.get());
+        // A session that is still reclaiming its locks would revoke its own lease.
+        if (lapsed.containsKey(requested.getSid())) return new Result.RetryLater();
+        revokeLapsed();
         List<PosixLockRange> locks = files.computeIfAbsent(file, none -> new ArrayList<>());
         if (locks.size() >= MAX_LOCKS_PER_FILE) return new Result.RetryLater();
         put(locks, requested);
@@ -137,6 +204,7 @@ public final class FileLocks {
     /** Restores a session's locks on a file, ignoring any that conflict. */
     public synchronized void restore(String file, long session, List<PosixLockRange> held) {
         keepAlive(session);
+        if (lapsed.containsKey(session)) lapsed.get(session).add(file);
         List<PosixLockRange> locks = files.computeIfAbsent(file, none -> new ArrayList<>());
         locks.removeIf(lock -> lock.getSid() == session);
         for (PosixLockRange lock : held) {
@@ -151,13 +219,19 @@ public final class FileLocks {
         for (Iterator<Map.Entry<Long, Long>> each = sessions.entrySet().iterator(); each.hasNext(); ) {
             Map.Entry<Long, Long> session = each.next();
             if (ticker.since(session.getValue()).compareTo(SESSION_TIMEOUT) < 0) continue;
+            long expired = session.getKey();
             each.remove();
-            long expiredId = session.getKey();
-            files.values().removeIf(locks -> {
-                locks.removeIf(lock -> lock.getSid() == expiredId);
-                return locks.isEmpty();
-            });
+            dropLocks(expired);
+            if (leases.contains(expired)) lapsed.put(expired, new HashSet<>());
         }
+    }
+
+    @GuardedBy("this")
+    private void dropLocks(long session) {
+        files.values().removeIf(locks -> {
+            locks.removeIf(lock -> lock.getSid() == session);
+            return locks.isEmpty();
+        });
     }
 
     /** Adds a lock, merging it with the owner's adjacent locks of the same type. */

@@ -125,20 +125,57 @@ class LocksTest {
     @Test
     void successorHasAGracePeriodOnlyIfLocksWereHeld() throws IOException {
         ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
-        FileLockTable first = new FileLockTable(log, ticker(), 1, ticker().nanos());
-        FileLockTable rival = new FileLockTable(log, ticker(), 2, ticker().nanos());
+        FileLockTable first = new FileLockTable(log, new StoredLeases(log), ticker(), 1, ticker().nanos());
+        FileLockTable rival = new FileLockTable(log, new StoredLeases(log), ticker(), 2, ticker().nanos());
         assertThat(lock(first, 1)).containsInstanceOf(Result.Granted.class);
         assertThat(lock(rival, 2)).isEmpty();
         seconds.addAndGet(5);
         first.unmarkIfIdle();
 
-        FileLockTable second = new FileLockTable(log, ticker(), 3, ticker().nanos());
+        FileLockTable second = new FileLockTable(log, new StoredLeases(log), ticker(), 3, ticker().nanos());
         assertThat(lock(second, 2)).containsInstanceOf(Result.RetryLater.class);
         seconds.addAndGet(10);
         second.unmarkIfIdle();
 
-        assertThat(lock(new FileLockTable(log, ticker(), 4, ticker().nanos()), 2))
+        assertThat(lock(new FileLockTable(log, new StoredLeases(log), ticker(), 4, ticker().nanos()), 2))
                 .containsInstanceOf(Result.Granted.class);
+    }
+
+    @Test
+    void expiredLeaseRecoversOnlyUntilAnotherLockIsGranted() {
+        FileLocks locks = started();
+        locks.startLease(1);
+        locks.lock("f", range(1, WRITE, 0, 9));
+        seconds.addAndGet(15);
+        assertThat(locks.conflict("f", range(2, WRITE, 0, 9))).isEmpty();
+        locks.restore("f", 1, List.of(range(1, WRITE, 0, 9)));
+        assertThat(locks.renewLease(1, 1)).isTrue();
+        assertThat(locks.lock("g", range(2, WRITE, 0, 9))).isInstanceOf(Result.Granted.class);
+        assertThat(locks.renewLease(1, 1)).isTrue();
+
+        seconds.addAndGet(15);
+        assertThat(locks.lock("f", range(2, WRITE, 0, 9))).isInstanceOf(Result.Granted.class);
+        assertThat(locks.renewLease(1, 1)).isFalse();
+    }
+
+    @Test
+    void successorRevokesLeasesThatHaveNotReclaimedAllFiles() throws IOException {
+        ChangeLog log = ChangeLog.open(store, InstantSource.system(), new Random(1));
+        StoredLeases leases = new StoredLeases(log);
+        new FileLockTable(log, leases, ticker(), 1, ticker().nanos())
+                .use(true, locks -> locks.startLease(1) && locks.startLease(2));
+
+        FileLockTable successor = new FileLockTable(log, leases, ticker(), 2, ticker().nanos());
+        successor.use(true, locks -> {
+            locks.restore("whole", 1, List.of(range(1, WRITE, 0, 9)));
+            locks.restore("half", 2, List.of(range(2, WRITE, 0, 9)));
+            return locks.renewLease(1, 1) && locks.renewLease(2, 2);
+        });
+        seconds.addAndGet(10);
+        assertThat(lock(successor, 3)).containsInstanceOf(Result.Granted.class);
+
+        assertThat(leases.read()).containsExactly(1L);
+        assertThatThrownBy(() -> leases.commit(log.begin(), 2)).isInstanceOf(StoredLeases.LeaseLostException.class);
     }
 
     private static Optional<Result> lock(FileLockTable table, long session) throws IOException {

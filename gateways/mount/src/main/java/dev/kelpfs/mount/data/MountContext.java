@@ -4,6 +4,7 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.fs.FileApi;
+import dev.kelpfs.fs.FileLocks;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.mount.filer.AttributeMapping;
 import dev.kelpfs.mount.filer.ClusterFiles;
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
  *
  * @param renames read-locked while a path is in use on the filer and write-locked during renames, so that paths never
  *     go stale
+ * @param locks the file locks that applications hold, by node ID
  * @param log the log of nodes that the kernel references
  * @param threads virtual threads for uploads and read-ahead
  * @param writes how new data is stored
@@ -39,6 +41,7 @@ public record MountContext(
         InstantSource clock,
         Ticker ticker,
         Freshness freshness,
+        FileLocks<Long> locks,
         NodeLog log,
         Executor threads,
         OpenFile.Settings writes,

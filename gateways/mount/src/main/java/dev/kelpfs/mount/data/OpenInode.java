@@ -5,6 +5,7 @@ import dev.kelpfs.fs.BlockPool;
 import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.fs.ReadSink;
+import dev.kelpfs.mount.filer.Failures;
 import dev.kelpfs.mount.filer.FileModes;
 import dev.kelpfs.mount.kernel.Errno;
 import dev.kelpfs.mount.kernel.ErrnoException;
@@ -24,12 +25,16 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * An {@link OpenFile} that is shared by all processes that have it open, and keeps its node's attributes in step with
  * it. Writes are committed on close or fsync. Thread-safe.
  */
 public final class OpenInode {
+    private static final Logger LOG = LoggerFactory.getLogger(OpenInode.class);
+
     private final MountContext mount;
     private final Inode node;
     private final ReentrantLock lock = new ReentrantLock();
@@ -54,6 +59,9 @@ public final class OpenInode {
 
     /** Whether the spool may hold the uncommitted changes, so that it must learn of every attempt to commit them. */
     private boolean isSpooled;
+
+    /** Whether writes were discarded, and no close or fsync has reported that yet. */
+    private volatile boolean hasLostWrites;
 
     /** The file's current record in the node log. */
     private @Nullable KnownNode recorded;
@@ -264,11 +272,40 @@ public final class OpenInode {
         locked(() -> (hasChanges() || durable) && mount.withRenamesBlocked(() -> commitLocked(durable)));
     }
 
+    /** Fails once after writes were discarded, because applications ignore the result of an unlock. */
+    public void requireNoLostWrites() throws IOException {
+        if (!hasLostWrites) return;
+        hasLostWrites = false;
+        throw new ErrnoException(Errno.EIO, "earlier writes were discarded");
+    }
+
+    /** Commits buffered changes, so that the next holder of a lock sees them. */
+    public void commitBeforeUnlock() throws IOException {
+        try {
+            commit(false);
+        } catch (IOException e) {
+            unlockedAfter(e);
+            throw e;
+        }
+    }
+
+    /** Keeps changes whose commit has failed from overwriting those of a lock's next holder. */
+    public void unlockedAfter(IOException failure) throws IOException {
+        locked(() -> {
+            if (Failures.isTransient(failure) && !mount.locks().isLost(node.id())) {
+                file.requireUnchanged();
+                if (isSpooled) spool(dataPath());
+            } else abandon();
+            return true;
+        });
+    }
+
     private boolean commitLocked(boolean durable) throws IOException {
         Optional<EntryPath> path = mount.nodes().path(node);
         // Nothing to commit: an unlinked file is discarded on the last close.
         if (path.isEmpty()) return false;
         isReported = true;
+        file.requireLease(mount.locks().lease(node.id()));
         if (isSpooled) {
             ChangeId attempt = spool.beginAttempt(node.attributes().inode());
             file.change(change -> change.setId(attempt));
@@ -288,17 +325,20 @@ public final class OpenInode {
     /** Saves the uncommitted changes, so that a later mount can commit them. */
     void spool(EntryPath path) throws IOException {
         locked(() -> {
-            if (!hasChanges()) return false;
-            isSpooled = true;
-            spool.save(
-                    ContentStamp.of(file.stored()),
-                    file.changes()
-                            .setPath(path.toString())
-                            .setInode(node.attributes().inode())
-                            .build(),
-                    file.doubt());
+            if (hasChanges()) save(path, ContentStamp.of(file.stored()));
             return true;
         });
+    }
+
+    private void save(EntryPath path, long stamp) throws IOException {
+        isSpooled = true;
+        spool.save(
+                stamp,
+                file.changes()
+                        .setPath(path.toString())
+                        .setInode(node.attributes().inode())
+                        .build(),
+                file.doubt());
     }
 
     /** Commits the spooled changes, unless they have been committed or this mount has deleted the file since. */
@@ -316,13 +356,20 @@ public final class OpenInode {
         return true;
     }
 
-    /** Leaves changes that the filer has rejected for good to the spool, which keeps them under another name. */
+    /** Gives up changes that the filer has rejected for good. If they were spooled, they are kept under another name. */
     void abandon() throws IOException {
         locked(() -> {
-            spool(dataPath());
-            if (isSpooled) spool.adopt(node.attributes().inode());
-            isSpooled = false;
-            file.forgetChanges();
+            if (!hasChanges()) return unspool();
+            if (isSpooled) {
+                save(dataPath(), WriteSpool.REJECTED);
+                spool.adopt(node.attributes().inode());
+                isSpooled = false;
+                file.forgetChanges();
+            } else {
+                LOG.error("the uncommitted writes to {} were rejected and are discarded", dataPath());
+                file.discardChanges();
+                hasLostWrites = true;
+            }
             node.setContentStamp(0);
             node.expire(mount.ticker().nanos());
             mount.contentReplaced().accept(node);
@@ -357,7 +404,8 @@ public final class OpenInode {
     void orphan(List<FileChunk> chunks) throws IOException {
         locked(() -> {
             isOrphan = true;
-            return orphaned = chunks;
+            orphaned = chunks;
+            return true;
         });
     }
 

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -45,6 +46,9 @@ public final class WriteSpool {
     private static final Logger LOG = LoggerFactory.getLogger(WriteSpool.class);
     private static final String TEMP_SUFFIX = ".new";
     private static final String REJECTED_SUFFIX = ".refused";
+
+    /** The fingerprint of a change that must not be applied to its file. No content has it. */
+    static final long REJECTED = 0;
 
     private static final int ATTEMPT_OFFSET = Long.BYTES;
     private static final int SESSION_BYTES = 16;
@@ -200,7 +204,7 @@ public final class WriteSpool {
 
     /** Commits the changes that no open file commits, such as those of a previous mount. Call it from a single thread. */
     public void commitLeftovers() throws IOException {
-        for (Path file : leftovers.keySet()) {
+        for (Path file : List.copyOf(leftovers.keySet())) {
             try {
                 commit(file);
                 disk.delete(file);
@@ -227,11 +231,14 @@ public final class WriteSpool {
         long stamp = content.getLong(0);
         EntryModification change = EntryModification.parseFrom(content.position(ATTEMPT_OFFSET + ATTEMPT_BYTES));
         EntryPath path = EntryPath.parseStored(change.getPath());
-        // An append suits any content, unless it may be part of it already.
+        // An append suits any content, unless it may be part of it already or was made under a lock.
+        boolean suitsAny = change.hasAppendedAt()
+                && last == Outcome.NOT_COMMITTED
+                && stamp != REJECTED
+                && change.getContentDigest().isEmpty();
         boolean isApplicable = remote.find(path)
                 .filter(now -> AttributeMapping.inode(now) == change.getInode())
-                .filter(now ->
-                        ContentStamp.of(now) == stamp || (change.hasAppendedAt() && last == Outcome.NOT_COMMITTED))
+                .filter(now -> ContentStamp.of(now) == stamp || suitsAny)
                 .isPresent();
         if (isApplicable)
             remote.modify(path, withChunks(change, path).setDurable(true).setId(beginAttempt(file)));
@@ -251,6 +258,7 @@ public final class WriteSpool {
                         .clearInode()
                         .clearCutTo()
                         .clearAppendedAt()
+                        .clearContentDigest()
                         .setDurable(true));
         LOG.warn(
                 "{} was changed by another client while local writes were pending; saved them as {}",
