@@ -46,6 +46,8 @@ public final class SqlStoreProvider implements FilerStoreProvider {
                     config.getMaximumPoolSize(), settings.integer("connection_max_idle", 2, 0, MAX_CONNECTIONS)));
             config.setMaxLifetime(1000L
                     * Math.max(30, settings.integer("connection_max_lifetime_seconds", 300, 0, MAX_LIFETIME_SECONDS)));
+            // The lifetime limit also retires idle connections.
+            config.setIdleTimeout(0);
         } else {
             config.setMaximumPoolSize(1);
             config.setConnectionInitSql("PRAGMA busy_timeout = 5000");

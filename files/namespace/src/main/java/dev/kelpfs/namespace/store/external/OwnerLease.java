@@ -39,6 +39,12 @@ final class OwnerLease {
     /** How long a claim must stay unchanged before it is superseded. The excess over the lease covers clock drift. */
     private static final Duration TAKEOVER_DELAY = Duration.ofSeconds(4);
 
+    /**
+     * Upper bound of a random extra delay. Standby filers notice a failure at the same moment, and concurrent claims can
+     * fence each other, so without it they could collide again and again.
+     */
+    private static final int MAX_JITTER_MILLIS = 1500;
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** Tokens per renewal. They count as microseconds, so a successor starts at most a second ahead of this clock. */
@@ -104,16 +110,18 @@ final class OwnerLease {
         if (claims.isEmpty() || claims.getLast().isReleased()) return claims;
         OwnerClaim latest = claims.getLast();
         long seenNanos = self.ticker().nanos();
+        Duration delay = TAKEOVER_DELAY.plusMillis(self.random().nextInt(MAX_JITTER_MILLIS));
         boolean isLogged = false;
         while (true) {
-            pause(self);
+            Duration remaining = delay.minus(self.ticker().since(seenNanos));
+            pause(self, remaining.compareTo(POLL_INTERVAL) < 0 ? remaining : POLL_INTERVAL);
             Duration unchanged = self.ticker().since(seenNanos);
             claims = OwnerClaim.readAll(database);
             if (claims.isEmpty() || claims.getLast().isReleased()) return claims;
             if (!claims.getLast().equals(latest))
                 throw new DatabaseInUseException(
                         database.toString(), claims.getLast().address());
-            if (unchanged.compareTo(TAKEOVER_DELAY) >= 0) return claims;
+            if (unchanged.compareTo(delay) >= 0) return claims;
             if (!isLogged && unchanged.toNanos() >= 2 * RENEWAL_INTERVAL.toNanos()) {
                 LOG.info("waiting for the lease of the filer that last used {} to expire", database);
                 isLogged = true;
@@ -128,14 +136,14 @@ final class OwnerLease {
         // A claim that was written in the meantime may carry a lease, which its filer can no longer renew.
         boolean isContested = !expired.containsAll(earlier);
         while (isContested && self.ticker().since(claimedNanos).compareTo(TAKEOVER_DELAY) < 0) {
-            pause(self);
+            pause(self, POLL_INTERVAL);
             earlier = renew();
         }
         delete(earlier);
     }
 
-    private static void pause(StoreOwner self) throws IOException {
-        Interrupts.sleep(self.ticker(), POLL_INTERVAL, "interrupted while waiting for the metadata store");
+    private static void pause(StoreOwner self, Duration time) throws IOException {
+        Interrupts.sleep(self.ticker(), time, "interrupted while waiting for the metadata store");
     }
 
     /** Renews the lease, or ends it if another filer has taken over. Call this every {@link #RENEWAL_INTERVAL}. */

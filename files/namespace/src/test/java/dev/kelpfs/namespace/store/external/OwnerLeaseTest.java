@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
 /** Interleaves filers on one thread and a virtual clock. A filer that does not run counts as paused. */
@@ -63,11 +64,16 @@ class OwnerLeaseTest {
 
     /** Returns a connection that runs a step just before its request with the given zero-based number. */
     private FilerStore interruptedAt(int request, Step step) {
-        FilerStore connection = connect();
         int[] requests = new int[1];
+        return interruptedIf(_ -> requests[0]++ == request, step);
+    }
+
+    /** Returns a connection that runs a step just before each call whose method name matches. */
+    private FilerStore interruptedIf(Predicate<String> matches, Step step) {
+        FilerStore connection = connect();
         return (FilerStore) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {FilerStore.class}, (_, method, arguments) -> {
-                    if (requests[0]++ == request) succeeds(step);
+                    if (matches.test(method.getName())) succeeds(step);
                     try {
                         return method.invoke(connection, arguments);
                     } catch (InvocationTargetException e) {
@@ -115,10 +121,24 @@ class OwnerLeaseTest {
     @Test
     void renewalJustBeforeTheTakeoverIsWaitedOut() throws IOException {
         OwnerLease old = acquire(connect(), 1);
-        // The successor reads the claims nine times before it writes its own.
-        acquire(interruptedAt(9, old::maintain), 2);
+        int[] writes = new int[1];
+        acquire(interruptedIf(method -> method.equals("write") && writes[0]++ == 0, old::maintain), 2);
         assertThat(nanos).isGreaterThanOrEqualTo(Duration.ofSeconds(8).toNanos());
         assertThatThrownBy(old::confirm).hasMessageContaining("fenced");
+    }
+
+    @Test
+    void successorsDoNotClaimInLockstep() throws IOException {
+        acquire(connect(), 0);
+        List<Duration> delays = new ArrayList<>();
+        for (long seed = 1; seed <= 5; seed++) {
+            long startNanos = nanos;
+            acquire(connect(), seed);
+            delays.add(ticker.since(startNanos));
+        }
+        assertThat(delays)
+                .doesNotHaveDuplicates()
+                .allMatch(delay -> delay.toMillis() >= 4000 && delay.toMillis() < 5500);
     }
 
     @Test
