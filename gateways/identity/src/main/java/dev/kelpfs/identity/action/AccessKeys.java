@@ -52,7 +52,7 @@ final class AccessKeys {
                 .setSecretKey(newKeys.secret())
                 .setStatus(ACTIVE)
                 .build();
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
             if (user.record().getCredentialsCount() >= MAX_KEYS_PER_USER) {
                 throw IamError.LIMIT_EXCEEDED.failure("a user can have at most " + MAX_KEYS_PER_USER
@@ -62,7 +62,6 @@ final class AccessKeys {
                     RecordKind.USERS,
                     user.with(user.record().toBuilder().addCredentials(key).build())
                             .withDetails(details -> details.putKeys(key.getAccessKey(), now.getEpochSecond())));
-            return name;
         });
         response.open(
                 "AccessKey",
@@ -129,7 +128,7 @@ final class AccessKeys {
         String name = Users.name(call);
         String id = call.form().required("AccessKeyId");
         users.requireStored(name);
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
             List<Credential> old = user.record().getCredentialsList();
             if (old.stream().noneMatch(key -> key.getAccessKey().equals(id))) {
@@ -145,7 +144,6 @@ final class AccessKeys {
             boolean isDeleted = remaining.size() < old.size();
             transaction.put(
                     RecordKind.USERS, isDeleted ? changed.withDetails(details -> details.removeKeys(id)) : changed);
-            return name;
         });
     }
 }

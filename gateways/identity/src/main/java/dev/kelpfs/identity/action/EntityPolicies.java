@@ -146,31 +146,29 @@ final class EntityPolicies<M extends Message> {
 
     void attach(Call call, ResponseDocument response) throws IOException {
         String policy = new Arns(files.account()).policyName(call.form().required("PolicyArn"));
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<M> holder = transaction.require(holderType.kind, name(call));
             if (!BuiltInPolicies.ALL.containsKey(policy)) transaction.require(RecordKind.POLICIES, policy);
             List<String> attached = new ArrayList<>(holderType.attached.apply(holder.record()));
-            if (attached.contains(policy)) return policy;
+            if (attached.contains(policy)) return;
             attached.add(policy);
             if (attached.size() > MAX_ATTACHED) {
                 throw IamError.LIMIT_EXCEEDED.failure(
                         "at most " + MAX_ATTACHED + " policies can be attached to a " + holderType.kind.label());
             }
             transaction.put(holderType.kind, holder.with(holderType.withAttached.apply(holder.record(), attached)));
-            return policy;
         });
     }
 
     void detach(Call call, ResponseDocument response) throws IOException {
         String policy = new Arns(files.account()).policyName(call.form().required("PolicyArn"));
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<M> holder = transaction.require(holderType.kind, name(call));
             List<String> attached = new ArrayList<>(holderType.attached.apply(holder.record()));
             if (!attached.remove(policy)) {
                 throw IamError.NO_SUCH_ENTITY.failure("policy " + policy + " is not attached to " + holder.name());
             }
             transaction.put(holderType.kind, holder.with(holderType.withAttached.apply(holder.record(), attached)));
-            return policy;
         });
     }
 
@@ -199,13 +197,12 @@ final class EntityPolicies<M extends Message> {
     void put(Call call, ResponseDocument response) throws IOException {
         String name = call.form().name(POLICY, MAX_POLICY_NAME_LENGTH);
         String document = PolicyText.of(call.form(), PolicyText.DOCUMENT);
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<M> holder = transaction.require(holderType.kind, name(call));
             Map<String, String> documents = new LinkedHashMap<>(inline.read(transaction, holder));
             documents.put(name, document);
             PolicyText.requireSize(documents.values(), holderType.maxInlineLength);
             inline.write(transaction, holder, documents);
-            return name;
         });
     }
 
@@ -228,12 +225,11 @@ final class EntityPolicies<M extends Message> {
 
     void delete(Call call, ResponseDocument response) throws IOException {
         String name = call.form().name(POLICY, MAX_POLICY_NAME_LENGTH);
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<M> holder = transaction.require(holderType.kind, name(call));
             Map<String, String> documents = new LinkedHashMap<>(inline.read(transaction, holder));
             if (documents.remove(name) == null) throw missing(name, holder.name());
             inline.write(transaction, holder, documents);
-            return name;
         });
     }
 

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 
 /** IAM actions on groups and group membership. */
 final class Groups {
@@ -48,11 +47,7 @@ final class Groups {
                         .setPath(call.form().path("Path"))
                         .setCreated(clock.instant().getEpochSecond())
                         .build());
-        files.change(transaction -> {
-            transaction.requireNew(RecordKind.GROUPS, name);
-            transaction.put(RecordKind.GROUPS, group);
-            return name;
-        });
+        files.create(RecordKind.GROUPS, group);
         response.open("Group", element -> write(element, group));
     }
 
@@ -92,29 +87,24 @@ final class Groups {
         String name = name(call);
         String newName =
                 call.form().optionalName("NewGroupName", MAX_NAME_LENGTH).orElse(name);
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
             if (call.form().has("NewPath"))
                 group = group.withDetails(details -> details.setPath(call.form().path("NewPath")));
             if (!newName.equals(name)) {
                 if (!newName.equalsIgnoreCase(name)) transaction.requireNew(RecordKind.GROUPS, newName);
-                Map<String, String> inline = InlinePolicies.OF_GROUPS.of(transaction, name);
-                if (!inline.isEmpty()) {
-                    InlinePolicies.OF_GROUPS.put(transaction, name, Map.of());
-                    InlinePolicies.OF_GROUPS.put(transaction, newName, inline);
-                }
+                InlinePolicies.OF_GROUPS.rename(transaction, name, newName);
                 transaction.delete(RecordKind.GROUPS, name);
                 group = group.named(newName)
                         .with(group.record().toBuilder().setName(newName).build());
             }
             transaction.put(RecordKind.GROUPS, group);
-            return newName;
         });
     }
 
     void delete(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
-        files.change(transaction -> {
+        files.apply(transaction -> {
             Group group = transaction.require(RecordKind.GROUPS, name).record();
             boolean hasPolicies = group.getPolicyNamesCount() > 0
                     || !InlinePolicies.OF_GROUPS.of(transaction, name).isEmpty();
@@ -123,7 +113,6 @@ final class Groups {
                         + (hasPolicies ? "policies" : "members") + "; remove them first");
             }
             transaction.delete(RecordKind.GROUPS, name);
-            return name;
         });
     }
 
@@ -136,7 +125,7 @@ final class Groups {
                 .count();
         if (others >= MAX_GROUPS_PER_USER)
             throw IamError.LIMIT_EXCEEDED.failure("a user can belong to at most " + MAX_GROUPS_PER_USER + " groups");
-        files.change(transaction -> {
+        files.apply(transaction -> {
             transaction.require(RecordKind.USERS, user);
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
             if (!group.record().getMembersList().contains(user)) {
@@ -144,14 +133,13 @@ final class Groups {
                         RecordKind.GROUPS,
                         group.with(group.record().toBuilder().addMembers(user).build()));
             }
-            return name;
         });
     }
 
     void remove(Call call, ResponseDocument response) throws IOException {
         String user = call.form().name(Users.NAME, Users.MAX_NAME_LENGTH);
         String name = name(call);
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<Group> group = transaction.require(RecordKind.GROUPS, name);
             List<String> remaining = group.record().getMembersList().stream()
                     .filter(member -> !member.equals(user))
@@ -165,7 +153,6 @@ final class Groups {
                             .clearMembers()
                             .addAllMembers(remaining)
                             .build()));
-            return name;
         });
     }
 }

@@ -76,11 +76,7 @@ final class ManagedPolicies {
                                 .setId(FIRST_VERSION)
                                 .setCreated(now))
                         .build());
-        files.change(transaction -> {
-            transaction.requireNew(RecordKind.POLICIES, name);
-            transaction.put(RecordKind.POLICIES, policy);
-            return name;
-        });
+        files.create(RecordKind.POLICIES, policy);
         response.open(
                 "Policy",
                 created ->
@@ -153,7 +149,9 @@ final class ManagedPolicies {
     void list(Call call, ResponseDocument response) throws IOException {
         String scope = call.form().text("Scope");
         boolean onlyAttached = call.form().flag("OnlyAttached");
-        List<String> attached = onlyAttached ? attached() : List.of();
+        List<String> attached = onlyAttached
+                ? holders().stream().flatMap(holder -> holder.policies.stream()).toList()
+                : List.of();
         List<StoredRecord<Policy>> all = new ArrayList<>();
         if (!scope.equals("Local")) BuiltInPolicies.ALL.keySet().forEach(arn -> all.add(builtIn(arn)));
         if (!scope.equals("AWS")) files.list(RecordKind.POLICIES, "", all::add);
@@ -171,8 +169,8 @@ final class ManagedPolicies {
 
     void delete(Call call, ResponseDocument response) throws IOException {
         String name = customerPolicyName(call);
-        List<String> holders = holders(name).stream().map(Holder::toString).toList();
-        files.change(transaction -> {
+        files.apply(transaction -> {
+            List<String> holders = holders(name).stream().map(Holder::toString).toList();
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, name);
             if (!holders.isEmpty()) {
                 throw IamError.DELETE_CONFLICT.failure(
@@ -183,7 +181,6 @@ final class ManagedPolicies {
                         "policy " + name + " has non-default versions; delete them first");
             }
             transaction.delete(RecordKind.POLICIES, name);
-            return name;
         });
     }
 
@@ -199,47 +196,34 @@ final class ManagedPolicies {
                 name + " is built in and cannot be modified; create a customer managed policy instead");
     }
 
-    private record Holder(RecordKind<?> kind, String name, String id) {
+    private record Holder(RecordKind<?> kind, String name, String id, List<String> policies) {
         @Override
         public String toString() {
             return kind.label() + " " + name;
         }
     }
 
-    /** Returns the names of all policies attached to a user, group or role. */
-    private List<String> attached() throws IOException {
-        List<String> names = new ArrayList<>();
-        files.list(RecordKind.USERS, "", user -> {
-            names.addAll(user.record().getPolicyNamesList());
-            return true;
-        });
-        files.list(RecordKind.GROUPS, "", group -> {
-            names.addAll(group.record().getPolicyNamesList());
-            return true;
-        });
-        files.list(RecordKind.ROLES, "", role -> {
-            names.addAll(role.record().getPolicyNamesList());
-            return true;
-        });
-        return names;
+    private List<Holder> holders(String policy) throws IOException {
+        return holders().stream()
+                .filter(holder -> holder.policies.contains(policy))
+                .toList();
     }
 
-    private List<Holder> holders(String policy) throws IOException {
+    private List<Holder> holders() throws IOException {
         List<Holder> holders = new ArrayList<>();
-        addHolders(holders, RecordKind.USERS, policy, Identity::getPolicyNamesList);
-        addHolders(holders, RecordKind.GROUPS, policy, Group::getPolicyNamesList);
-        addHolders(holders, RecordKind.ROLES, policy, IamRole::getPolicyNamesList);
+        addHolders(holders, RecordKind.USERS, Identity::getPolicyNamesList);
+        addHolders(holders, RecordKind.GROUPS, Group::getPolicyNamesList);
+        addHolders(holders, RecordKind.ROLES, IamRole::getPolicyNamesList);
         return holders;
     }
 
     private <M extends Message> void addHolders(
-            List<Holder> holders, RecordKind<M> kind, String policy, Function<M, List<String>> attached)
-            throws IOException {
-        files.list(kind, "", record -> {
-            if (attached.apply(record.record()).contains(policy))
-                holders.add(new Holder(kind, record.name(), record.details().getId()));
-            return true;
-        });
+            List<Holder> holders, RecordKind<M> kind, Function<M, List<String>> attached) throws IOException {
+        files.list(
+                kind,
+                "",
+                record -> holders.add(
+                        new Holder(kind, record.name(), record.details().getId(), attached.apply(record.record()))));
     }
 
     void entities(Call call, ResponseDocument response) throws IOException {
@@ -325,15 +309,12 @@ final class ManagedPolicies {
 
     void setDefaultVersion(Call call, ResponseDocument response) throws IOException {
         String id = call.form().required("VersionId");
-        files.change(transaction -> {
-            StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, customerPolicyName(call));
-            transaction.put(
-                    RecordKind.POLICIES,
-                    withDefault(policy, id)
-                            .withDetails(details ->
-                                    details.setUpdated(clock.instant().getEpochSecond())));
-            return id;
-        });
+        files.update(
+                RecordKind.POLICIES,
+                customerPolicyName(call),
+                policy -> withDefault(policy, id)
+                        .withDetails(
+                                details -> details.setUpdated(clock.instant().getEpochSecond())));
     }
 
     void getVersion(Call call, ResponseDocument response) throws IOException {
@@ -386,7 +367,7 @@ final class ManagedPolicies {
 
     void deleteVersion(Call call, ResponseDocument response) throws IOException {
         String id = call.form().required("VersionId");
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<Policy> policy = transaction.require(RecordKind.POLICIES, customerPolicyName(call));
             if (defaultVersion(policy.details()).getId().equals(id)) {
                 throw IamError.DELETE_CONFLICT.failure(
@@ -397,7 +378,6 @@ final class ManagedPolicies {
             transaction.put(
                     RecordKind.POLICIES,
                     policy.withDetails(details -> details.clearVersions().addAllVersions(remaining)));
-            return id;
         });
     }
 }

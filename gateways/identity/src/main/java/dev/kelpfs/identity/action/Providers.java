@@ -78,20 +78,16 @@ final class Providers {
                 .addAllThumbprints(call.form().texts("ThumbprintList"))
                 .build();
         List<UserTag> tags = checked(IamTags.of(call.form()));
-        files.change(transaction -> {
-            transaction.requireNew(RecordKind.PROVIDERS, name);
-            transaction.put(
-                    RecordKind.PROVIDERS,
-                    new StoredRecord<>(
-                            name,
-                            provider,
-                            IamDetails.newBuilder()
-                                    .setPath("/")
-                                    .setCreated(clock.instant().getEpochSecond())
-                                    .addAllTags(tags)
-                                    .build()));
-            return name;
-        });
+        files.create(
+                RecordKind.PROVIDERS,
+                new StoredRecord<>(
+                        name,
+                        provider,
+                        IamDetails.newBuilder()
+                                .setPath("/")
+                                .setCreated(clock.instant().getEpochSecond())
+                                .addAllTags(tags)
+                                .build()));
         response.text(ARN, arn(name));
         if (!tags.isEmpty()) IamTags.write(response, tags);
     }
@@ -130,18 +126,14 @@ final class Providers {
     }
 
     void delete(Call call, ResponseDocument response) throws IOException {
-        files.change(transaction -> {
+        files.apply(transaction -> {
             transaction.require(RecordKind.PROVIDERS, name(call));
             transaction.delete(RecordKind.PROVIDERS, name(call));
-            return true;
         });
     }
 
     private void change(Call call, UnaryOperator<StoredRecord<IamProvider>> change) throws IOException {
-        files.change(transaction -> {
-            transaction.put(RecordKind.PROVIDERS, change.apply(transaction.require(RecordKind.PROVIDERS, name(call))));
-            return true;
-        });
+        files.update(RecordKind.PROVIDERS, name(call), change);
     }
 
     private void changeClients(Call call, UnaryOperator<List<String>> change) throws IOException {
@@ -183,23 +175,14 @@ final class Providers {
                         .build()));
     }
 
-    private void changeTags(Call call, UnaryOperator<List<UserTag>> change) throws IOException {
-        change(
-                call,
-                provider -> provider.withDetails(details -> {
-                    List<UserTag> changed = change.apply(details.getTagsList());
-                    return details.clearTags().addAllTags(changed);
-                }));
-    }
-
     void tag(Call call, ResponseDocument response) throws IOException {
         List<UserTag> tags = checked(IamTags.of(call.form()));
-        changeTags(call, old -> IamTags.with(old, tags));
+        change(call, provider -> provider.withTags(old -> IamTags.with(old, tags)));
     }
 
     void untag(Call call, ResponseDocument response) throws IOException {
         List<String> keys = call.form().texts("TagKeys");
-        changeTags(call, old -> IamTags.without(old, keys));
+        change(call, provider -> provider.withTags(old -> IamTags.without(old, keys)));
     }
 
     void tags(Call call, ResponseDocument response) throws IOException {

@@ -60,11 +60,7 @@ final class Roles {
                         .setDescription(description(call))
                         .addAllTags(IamTags.of(call.form()))
                         .build());
-        files.change(transaction -> {
-            transaction.requireNew(RecordKind.ROLES, name);
-            transaction.put(RecordKind.ROLES, role);
-            return name;
-        });
+        files.create(RecordKind.ROLES, role);
         response.open("Role", element -> write(element, role, true));
     }
 
@@ -123,11 +119,7 @@ final class Roles {
     }
 
     private StoredRecord<IamRole> change(Call call, UnaryOperator<StoredRecord<IamRole>> change) throws IOException {
-        return files.change(transaction -> {
-            StoredRecord<IamRole> changed = change.apply(transaction.require(RecordKind.ROLES, name(call)));
-            transaction.put(RecordKind.ROLES, changed);
-            return changed;
-        });
+        return files.update(RecordKind.ROLES, name(call), change);
     }
 
     void update(Call call, ResponseDocument response) throws IOException {
@@ -157,35 +149,24 @@ final class Roles {
     /** Deletes a role, which invalidates all of its sessions. */
     void delete(Call call, ResponseDocument response) throws IOException {
         String name = name(call);
-        files.change(transaction -> {
+        files.apply(transaction -> {
             IamRole role = transaction.require(RecordKind.ROLES, name).record();
             if (role.getPolicyNamesCount() > 0 || role.getInlinePoliciesCount() > 0) {
                 throw IamError.DELETE_CONFLICT.failure(
                         "role " + name + " still has policies; detach or delete them first");
             }
             transaction.delete(RecordKind.ROLES, name);
-            return name;
         });
     }
 
     void tag(Call call, ResponseDocument response) throws IOException {
         List<UserTag> tags = IamTags.of(call.form());
-        change(
-                call,
-                role -> role.withDetails(details -> {
-                    List<UserTag> all = IamTags.with(details.getTagsList(), tags);
-                    return details.clearTags().addAllTags(all);
-                }));
+        change(call, role -> role.withTags(old -> IamTags.with(old, tags)));
     }
 
     void untag(Call call, ResponseDocument response) throws IOException {
         List<String> keys = call.form().texts("TagKeys");
-        change(
-                call,
-                role -> role.withDetails(details -> {
-                    List<UserTag> remaining = IamTags.without(details.getTagsList(), keys);
-                    return details.clearTags().addAllTags(remaining);
-                }));
+        change(call, role -> role.withTags(old -> IamTags.without(old, keys)));
     }
 
     void tags(Call call, ResponseDocument response) throws IOException {

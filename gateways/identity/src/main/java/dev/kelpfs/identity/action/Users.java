@@ -19,7 +19,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -60,11 +59,7 @@ final class Users {
                 .build();
         StoredRecord<Identity> user = new StoredRecord<>(
                 name, Identity.newBuilder().setName(name).addAllTags(tags).build(), details);
-        files.change(transaction -> {
-            transaction.requireNew(RecordKind.USERS, name);
-            transaction.put(RecordKind.USERS, user);
-            return name;
-        });
+        files.create(RecordKind.USERS, user);
         response.open("User", found -> write(found, user, true));
     }
 
@@ -137,7 +132,7 @@ final class Users {
         requireStored(name);
         requireStored(newName);
         requireNoAccount(newName);
-        files.change(transaction -> {
+        files.apply(transaction -> {
             StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
             if (call.form().has("NewPath"))
                 user = user.withDetails(details -> details.setPath(call.form().path("NewPath")));
@@ -154,17 +149,12 @@ final class Users {
                                     .addAllMembers(members)
                                     .build()));
                 }
-                var inline = InlinePolicies.OF_USERS.of(transaction, name);
-                if (!inline.isEmpty()) {
-                    InlinePolicies.OF_USERS.put(transaction, name, Map.of());
-                    InlinePolicies.OF_USERS.put(transaction, newName, inline);
-                }
+                InlinePolicies.OF_USERS.rename(transaction, name, newName);
                 transaction.delete(RecordKind.USERS, name);
                 user = user.named(newName)
                         .with(user.record().toBuilder().setName(newName).build());
             }
             transaction.put(RecordKind.USERS, user);
-            return newName;
         });
     }
 
@@ -182,8 +172,8 @@ final class Users {
     void delete(Call call, ResponseDocument response) throws IOException {
         String name = call.form().name(NAME, MAX_NAME_LENGTH);
         requireStored(name);
-        List<String> groups = groups(name).stream().map(StoredRecord::name).toList();
-        files.change(transaction -> {
+        files.apply(transaction -> {
+            List<String> groups = groups(name).stream().map(StoredRecord::name).toList();
             Identity user = transaction.require(RecordKind.USERS, name).record();
             List<String> dependents = new ArrayList<>();
             if (user.getCredentialsCount() > 0) dependents.add("access keys");
@@ -196,7 +186,6 @@ final class Users {
                         "user " + name + " still has " + String.join(", ", dependents) + "; remove them first");
             }
             transaction.delete(RecordKind.USERS, name);
-            return name;
         });
     }
 
@@ -213,16 +202,13 @@ final class Users {
     private void changeTags(Call call, UnaryOperator<List<UserTag>> change) throws IOException {
         String name = call.form().name(NAME, MAX_NAME_LENGTH);
         requireStored(name);
-        files.change(transaction -> {
-            StoredRecord<Identity> user = transaction.require(RecordKind.USERS, name);
-            transaction.put(
-                    RecordKind.USERS,
-                    user.with(user.record().toBuilder()
-                            .clearTags()
-                            .addAllTags(change.apply(user.record().getTagsList()))
-                            .build()));
-            return name;
-        });
+        files.update(
+                RecordKind.USERS,
+                name,
+                user -> user.with(user.record().toBuilder()
+                        .clearTags()
+                        .addAllTags(change.apply(user.record().getTagsList()))
+                        .build()));
     }
 
     void tags(Call call, ResponseDocument response) throws IOException {

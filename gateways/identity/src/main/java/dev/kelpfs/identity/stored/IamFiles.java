@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
  * Reads and modifies one account's files in {@code /etc/iam}, where changes are visible to all gateways. Thread-safe.
@@ -260,5 +261,38 @@ public final class IamFiles {
     /** Applies several changes atomically. */
     public <T> T change(Step<T> step) throws IOException {
         return files.change(changes -> step.run(new Transaction(changes)));
+    }
+
+    /** A change without a result. It may run more than once. */
+    @FunctionalInterface
+    public interface Action {
+        /** Reads and writes records through the transaction. */
+        void run(Transaction transaction) throws IOException;
+    }
+
+    /** Like {@link #change}, for a change without a result. */
+    public void apply(Action action) throws IOException {
+        change(transaction -> {
+            action.run(transaction);
+            return true;
+        });
+    }
+
+    /** Stores a record atomically, unless its name is taken. */
+    public <M extends Message> void create(RecordKind<M> kind, StoredRecord<M> record) throws IOException {
+        apply(transaction -> {
+            transaction.requireNew(kind, record.name());
+            transaction.put(kind, record);
+        });
+    }
+
+    /** Changes an existing record atomically, and returns the result. The change may run more than once. */
+    public <M extends Message> StoredRecord<M> update(
+            RecordKind<M> kind, String name, UnaryOperator<StoredRecord<M>> change) throws IOException {
+        return change(transaction -> {
+            StoredRecord<M> changed = change.apply(transaction.require(kind, name));
+            transaction.put(kind, changed);
+            return changed;
+        });
     }
 }

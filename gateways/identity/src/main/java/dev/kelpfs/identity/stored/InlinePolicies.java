@@ -97,4 +97,12 @@ public enum InlinePolicies {
             throw new IllegalStateException(IdentityRecords.INLINE + " or a policy: " + e.getMessage(), e);
         }
     }
+
+    /** Moves a holder's policies to its new name. */
+    public void rename(IamFiles.Transaction transaction, String holder, String newName) throws IOException {
+        Map<String, String> documents = of(transaction, holder);
+        if (documents.isEmpty()) return;
+        put(transaction, holder, Map.of());
+        put(transaction, newName, documents);
+    }
 }

@@ -256,7 +256,7 @@ public final class StoredIdentities implements Supplier<Identities> {
                         .setSecretKey(generator.secret()))
                 .addTags(UserTag.newBuilder().setKey(FIRST_KEY_TAG).setValue("true"))
                 .build();
-        files.change(transaction -> {
+        files.apply(transaction -> {
             // Another gateway may have created the admin identity concurrently.
             if (transaction.find(RecordKind.USERS, FIRST_NAME).isEmpty()) {
                 transaction.put(
@@ -270,7 +270,6 @@ public final class StoredIdentities implements Supplier<Identities> {
                                         .setCreated(clock.instant().getEpochSecond())
                                         .build()));
             }
-            return FIRST_NAME;
         });
     }
 

@@ -1,7 +1,9 @@
 package dev.kelpfs.identity.stored;
 
 import com.google.protobuf.Message;
+import dev.kelpfs.wire.iam.UserTag;
 import dev.kelpfs.wire.kelp.IamDetails;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -22,5 +24,10 @@ public record StoredRecord<M extends Message>(String name, M record, IamDetails 
 
     public StoredRecord<M> named(String other) {
         return new StoredRecord<>(other, record, details);
+    }
+
+    /** Returns this record with changed tags. Users keep their tags in the record itself. */
+    public StoredRecord<M> withTags(UnaryOperator<List<UserTag>> change) {
+        return withDetails(changed -> changed.clearTags().addAllTags(change.apply(details.getTagsList())));
     }
 }
