@@ -35,7 +35,7 @@ final class AssignHandler {
         try {
             options = form(parameters).read(defaults);
         } catch (IllegalArgumentException e) {
-            exchange.respond(error(406, String.valueOf(e.getMessage()), parameters));
+            exchange.respond(parameters.error(406, String.valueOf(e.getMessage())));
             return;
         }
         Optional<AssignOutcome.Assigned> now = assigner.assignNow(options);
@@ -71,10 +71,10 @@ final class AssignHandler {
         return switch (outcome) {
             case AssignOutcome.Assigned assigned -> assigned(assigned, parameters);
             case AssignOutcome.RetryLater(var reason, var seconds) ->
-                error(503, reason, parameters).header("Retry-After", Integer.toString(seconds));
+                parameters.error(503, reason).header("Retry-After", Integer.toString(seconds));
             case AssignOutcome.NotLeading() -> notLeading(parameters);
-            case AssignOutcome.UnknownDataCenter(var reason) -> error(400, reason, parameters);
-            case AssignOutcome.Rejected(var reason, var _) -> error(406, reason, parameters);
+            case AssignOutcome.UnknownDataCenter(var reason) -> parameters.error(400, reason);
+            case AssignOutcome.Rejected(var reason, var _) -> parameters.error(406, reason);
         };
     }
 
@@ -83,7 +83,8 @@ final class AssignHandler {
      * on the next leader.
      */
     static Response notLeading(MasterParameters parameters) {
-        return error(503, "this master may no longer be the leader; try again shortly", parameters)
+        return parameters
+                .error(503, "this master may no longer be the leader; try again shortly")
                 .header("Retry-After", "1")
                 .header(HttpForwarder.NOT_LEADER, "1");
     }
@@ -93,12 +94,8 @@ final class AssignHandler {
         String fid = assigned.first().toString();
         String json = "{\"fid\":\"" + fid + "\",\"url\":" + JsonText.quote(location.url()) + ",\"publicUrl\":"
                 + JsonText.quote(location.publicUrl()) + ",\"count\":" + assigned.count() + "}";
-        Response response = Response.json(200, parameters.isPretty() ? JsonText.indented(json) : json);
+        Response response = parameters.json(200, json);
         String token = tokens.sign(fid, assigned.count());
         return token.isEmpty() ? response : response.header("Authorization", "Bearer " + token);
-    }
-
-    private static Response error(int status, String reason, MasterParameters parameters) {
-        return MasterResponses.error(status, reason, parameters);
     }
 }

@@ -26,7 +26,7 @@ final class CollectionHandler {
 
     Response info(MasterParameters parameters) {
         String name = parameters.text("collection");
-        if (name.isEmpty()) return MasterResponses.error(400, "collection is required", parameters);
+        if (name.isEmpty()) return parameters.error(400, "collection is required");
         List<CollectionSummary> found = topology.collections(name::equals);
         if (found.isEmpty()) return unknown(name, parameters);
         List<CollectionSummary.Usage> layouts = found.getFirst().layouts();
@@ -34,20 +34,20 @@ final class CollectionHandler {
             List<String> objects = layouts.stream()
                     .map(layout -> usage(name, List.of(layout)).toString())
                     .toList();
-            return MasterResponses.json(200, JsonText.array(objects), parameters);
+            return parameters.json(200, JsonText.array(objects));
         }
-        return MasterResponses.json(
-                200, usage(name, layouts).put("VolumeCount", layouts.size()).toString(), parameters);
+        return parameters.json(
+                200, usage(name, layouts).put("VolumeCount", layouts.size()).toString());
     }
 
     private Response unknown(String name, MasterParameters parameters) {
         List<String> absent = remover.disconnectedHolders(name);
-        if (absent.isEmpty()) return MasterResponses.error(400, "collection " + name + " does not exist", parameters);
-        return MasterResponses.error(
+        if (absent.isEmpty()) return parameters.error(400, "collection " + name + " does not exist");
+        return parameters
+                .error(
                         503,
                         "collection " + name + " is stored only on disconnected servers (" + String.join(", ", absent)
-                                + "); start one of them",
-                        parameters)
+                                + "); start one of them")
                 .header("Retry-After", "1");
     }
 
@@ -58,18 +58,16 @@ final class CollectionHandler {
     Response delete(MasterParameters parameters) throws InterruptedException {
         String name = parameters.text("collection");
         if (name.isEmpty()) {
-            return MasterResponses.error(
+            return parameters.error(
                     400,
                     "collection is required; the default collection can only be deleted in weed shell, with"
-                            + " collection.delete -collection=_default_",
-                    parameters);
+                            + " collection.delete -collection=_default_");
         }
         return switch (remover.remove(name)) {
             case CollectionRemover.Result.Removed _ -> Response.of(204);
-            case CollectionRemover.Result.Unknown() ->
-                MasterResponses.error(400, "collection " + name + " does not exist", parameters);
-            case CollectionRemover.Result.Rejected(var reason) -> MasterResponses.error(409, reason, parameters);
-            case CollectionRemover.Result.Incomplete(var reason) -> MasterResponses.error(500, reason, parameters);
+            case CollectionRemover.Result.Unknown() -> parameters.error(400, "collection " + name + " does not exist");
+            case CollectionRemover.Result.Rejected(var reason) -> parameters.error(409, reason);
+            case CollectionRemover.Result.Incomplete(var reason) -> parameters.error(500, reason);
         };
     }
 

@@ -62,14 +62,7 @@ public final class FollowerRoutes {
     }
 
     private Routes routes() {
-        Routes.Builder routes = Routes.builder()
-                .get("/healthz", exchange -> exchange.respond(Response.of(200)))
-                .get("/readyz", exchange -> exchange.respond(ready()))
-                .get("/cluster/status", this::clusterStatus)
-                .any("/cluster/status", exchange -> exchange.respond(MasterResponses.readOnly()))
-                .get("/cluster/healthz", exchange -> exchange.respond(ready()))
-                .any("/cluster/healthz", exchange -> exchange.respond(MasterResponses.readOnly()))
-                .get("/favicon.ico", exchange -> exchange.respond(MasterResponses.icon()))
+        Routes.Builder routes = StatusRoutes.builder(parts.leadership, parts.waitsFor)
                 .get("/", exchange -> page(exchange))
                 .get("/ui/index.html", exchange -> exchange.respond(ownPage()));
         if (!parts.api)
@@ -87,15 +80,6 @@ public final class FollowerRoutes {
                 .any("/submit", forwardToLeader)
                 .fallback(this::redirect)
                 .build();
-    }
-
-    private Response ready() {
-        return Response.of(parts.leadership.leader().isPresent() ? 200 : 503);
-    }
-
-    private void clusterStatus(Exchange exchange) {
-        String status = ClusterStatusJson.of(parts.leadership, parts.waitsFor.get());
-        exchange.respond(MasterResponses.json(200, status, MasterParameters.of(exchange.request())));
     }
 
     private void lookup(Exchange exchange) {

@@ -36,7 +36,7 @@ final class GrowHandler {
             AssignParameters form = AssignHandler.form(parameters);
             request = withCount(form, (int) count).readGrowth(defaults);
         } catch (IllegalArgumentException e) {
-            return MasterResponses.error(406, String.valueOf(e.getMessage()), parameters);
+            return parameters.error(406, String.valueOf(e.getMessage()));
         }
         if (count == 0) return grown(0, parameters);
         long free = topology.candidates(request.key().diskType()).stream()
@@ -45,27 +45,23 @@ final class GrowHandler {
                 .sum();
         long needed = count * request.key().replication().replicaCount();
         if (free < needed) {
-            return MasterResponses.error(
+            return parameters.error(
                     406,
                     "only " + free + " volumes left, not enough for " + needed
                             + "; start another volume server, or raise a server's volume limit (-max of weed volume,"
-                            + " -volume.max of weed server)",
-                    parameters);
+                            + " -volume.max of weed server)");
         }
         return switch (grower.grow(request).await(MAX_SECONDS)) {
             case Growth.Result.Grown(var _, int replicas, String shortfall) ->
                 shortfall.isEmpty()
                         ? grown(replicas, parameters)
-                        : MasterResponses.error(
-                                406, "only " + replicas + " volumes were created: " + shortfall, parameters);
+                        : parameters.error(406, "only " + replicas + " volumes were created: " + shortfall);
             case Growth.Result.Impossible(var reason) -> rejected(reason, parameters);
             case Growth.Result.NoSlots(var reason) -> rejected(reason, parameters);
-            case Growth.Result.Failed(var reason) -> MasterResponses.error(406, reason, parameters);
+            case Growth.Result.Failed(var reason) -> parameters.error(406, reason);
             case Growth.Result.Running() ->
-                MasterResponses.error(
-                                503,
-                                "the volumes are still being created; see /dir/status for those that are ready",
-                                parameters)
+                parameters
+                        .error(503, "the volumes are still being created; see /dir/status for those that are ready")
                         .header("Retry-After", "10");
         };
     }
@@ -103,10 +99,10 @@ final class GrowHandler {
     }
 
     private static Response grown(long replicas, MasterParameters parameters) {
-        return MasterResponses.json(200, JsonObject.of(json -> json.put("count", replicas)), parameters);
+        return parameters.json(200, JsonObject.of(json -> json.put("count", replicas)));
     }
 
     private static Response rejected(String reason, MasterParameters parameters) {
-        return MasterResponses.error(406, "No matching data node found! " + reason, parameters);
+        return parameters.error(406, "No matching data node found! " + reason);
     }
 }

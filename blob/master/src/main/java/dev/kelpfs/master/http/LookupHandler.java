@@ -107,11 +107,10 @@ final class LookupHandler {
     private Response found(String fileId, String requested, LocatedVolume where, MasterParameters parameters) {
         List<String> locations =
                 where.locations().stream().map(LookupHandler::location).toList();
-        Response response = MasterResponses.json(
+        Response response = parameters.json(
                 200,
                 JsonObject.of(
-                        json -> json.put("volumeOrFileId", requested).raw("locations", JsonText.array(locations))),
-                parameters);
+                        json -> json.put("volumeOrFileId", requested).raw("locations", JsonText.array(locations))));
         String token = (parameters.text("read").equals("yes") ? readTokens : writeTokens).signVerbatim(fileId);
         return token.isEmpty() ? response : response.header("Authorization", "Bearer " + token);
     }
@@ -130,12 +129,10 @@ final class LookupHandler {
         return switch (locate.apply(id.get(), parameters.text("collection"))) {
             case Found.Available(var where) -> redirect(where.locations(), request);
             case Found.Unavailable offline ->
-                MasterResponses.error(503, offline.reason(), parameters).header("Retry-After", "1");
+                parameters.error(503, offline.reason()).header("Retry-After", "1");
             case Found.NotFound() -> missing(volume, "volume id " + volume + " not found", parameters);
             case Found.Unknown(var reason) ->
-                MasterResponses.error(503, reason, parameters)
-                        .header("Retry-After", "1")
-                        .header(HttpForwarder.NOT_LEADER, "1");
+                parameters.error(503, reason).header("Retry-After", "1").header(HttpForwarder.NOT_LEADER, "1");
         };
     }
 
@@ -145,11 +142,11 @@ final class LookupHandler {
     }
 
     private static Response unavailable(String requested, String reason, MasterParameters parameters) {
-        return MasterResponses.json(
+        return parameters
+                .json(
                         503,
                         JsonObject.of(
-                                json -> json.put("volumeOrFileId", requested).put("error", reason)),
-                        parameters)
+                                json -> json.put("volumeOrFileId", requested).put("error", reason)))
                 .header("Retry-After", "1");
     }
 
@@ -161,11 +158,11 @@ final class LookupHandler {
     private static Response notFound(String requested, String reason, MasterParameters parameters) {
         String json = JsonObject.of(
                 body -> body.putIfPresent("volumeOrFileId", requested).put("error", reason));
-        return MasterResponses.json(404, json, parameters);
+        return parameters.json(404, json);
     }
 
     private static Response missing(String volume, String reason, MasterParameters parameters) {
-        return MasterResponses.error(404, "volume id " + volume + " not found: " + reason, parameters);
+        return parameters.error(404, "volume id " + volume + " not found: " + reason);
     }
 
     private static String location(NodeLocation location) {

@@ -77,7 +77,7 @@ public final class MasterFollowerRoutes {
                 .get(
                         "/cluster/status",
                         exchange -> exchange.respond(
-                                MasterResponses.json(200, status(), MasterParameters.of(exchange.request()))))
+                                MasterParameters.of(exchange.request()).json(200, status())))
                 .get("/", exchange -> exchange.respond(page()))
                 .get("/ui/index.html", exchange -> exchange.respond(page()))
                 .any("/dir/lookup", ParameterHandler.wrap(this::lookup));
@@ -85,7 +85,7 @@ public final class MasterFollowerRoutes {
             routes.any(
                     path,
                     exchange -> exchange.respond(
-                            MasterResponses.error(406, unsupportedMessage(), MasterParameters.of(exchange.request()))));
+                            MasterParameters.of(exchange.request()).error(406, unsupportedMessage())));
         }
         return routes.fallback(ParameterHandler.wrap(this::redirect)).build();
     }

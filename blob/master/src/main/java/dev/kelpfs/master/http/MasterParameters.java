@@ -1,9 +1,12 @@
 package dev.kelpfs.master.http;
 
+import dev.kelpfs.core.json.JsonObject;
+import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.KnownParameters;
 import dev.kelpfs.http.Query;
 import dev.kelpfs.http.Request;
+import dev.kelpfs.http.Response;
 import dev.kelpfs.http.multipart.Boundary;
 import dev.kelpfs.http.multipart.MultipartLimits;
 import dev.kelpfs.http.multipart.MultipartParts;
@@ -142,5 +145,15 @@ record MasterParameters(Query query, Map<String, String> form) {
         } catch (NumberFormatException e) {
             throw new IllegalArgumentException("parameter " + name + " must be a number, got \"" + text + "\"", e);
         }
+    }
+
+    /** Returns a JSON response, indented if the request asked for that. */
+    Response json(int status, String compact) {
+        return Response.json(status, isPretty() ? JsonText.indented(compact) : compact);
+    }
+
+    /** Returns a JSON error response. */
+    Response error(int status, String reason) {
+        return json(status, JsonObject.of(json -> json.put("error", reason)));
     }
 }

@@ -3,7 +3,6 @@ package dev.kelpfs.master.http;
 import dev.kelpfs.consensus.membership.LeadershipStatus;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.http.EventLoopHandler;
-import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.Routes;
 import dev.kelpfs.master.assign.AssignParameters;
@@ -87,14 +86,7 @@ public final class MasterRoutes {
     }
 
     private Routes routes() {
-        Routes.Builder routes = Routes.builder()
-                .get("/healthz", exchange -> exchange.respond(Response.of(200)))
-                .get("/readyz", exchange -> exchange.respond(ready()))
-                .get("/cluster/status", ParameterHandler.wrap(this::clusterStatus))
-                .any("/cluster/status", exchange -> exchange.respond(MasterResponses.readOnly()))
-                .get("/cluster/healthz", exchange -> exchange.respond(ready()))
-                .any("/cluster/healthz", exchange -> exchange.respond(MasterResponses.readOnly()))
-                .get("/favicon.ico", exchange -> exchange.respond(MasterResponses.icon()))
+        Routes.Builder routes = StatusRoutes.builder(parts.leadership, parts.waitsFor)
                 .get("/", EventLoopHandler.blocking(request -> page.response()))
                 .get("/ui/index.html", EventLoopHandler.blocking(request -> page.response()));
         if (!parts.api)
@@ -114,22 +106,13 @@ public final class MasterRoutes {
                 .build();
     }
 
-    private Response ready() {
-        return Response.of(parts.leadership.leader().isPresent() ? 200 : 503);
-    }
-
-    private void clusterStatus(Exchange exchange, MasterParameters parameters) {
-        exchange.respond(
-                MasterResponses.json(200, ClusterStatusJson.of(parts.leadership, parts.waitsFor.get()), parameters));
-    }
-
     private Response directoryStatus(MasterParameters parameters) {
         String json = TopologyJson.of(parts.topology.nodes(), parts.topology.layouts(), parts.leadership.clusterId());
-        return MasterResponses.json(200, json, parameters);
+        return parameters.json(200, json);
     }
 
     private Response volumeStatus(MasterParameters parameters) {
-        return MasterResponses.json(200, VolumesJson.of(parts.topology.describe(VolumeFilter.ALL)), parameters);
+        return parameters.json(200, VolumesJson.of(parts.topology.describe(VolumeFilter.ALL)));
     }
 
     private static ParameterHandler responding(Function<MasterParameters, Response> handler) {

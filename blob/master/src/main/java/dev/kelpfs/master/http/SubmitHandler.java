@@ -65,40 +65,37 @@ final class SubmitHandler {
         MasterParameters parameters = MasterParameters.of(exchange.request());
         if (HttpMethod.POST.equals(exchange.request().method()))
             exchange.offload(request -> submit(request, parameters));
-        else
-            exchange.respond(MasterResponses.error(405, "Only submit via POST!", parameters)
-                    .header(HttpHeaderNames.ALLOW, "POST"));
+        else exchange.respond(parameters.error(405, "Only submit via POST!").header(HttpHeaderNames.ALLOW, "POST"));
     }
 
     private Response submit(Request request, MasterParameters parameters) throws IOException, InterruptedException {
         if (request.contentLength() > MAX_BYTES + FORM_BYTES) {
-            return MasterResponses.error(400, UploadForwarder.tooLarge(MAX_BYTES), parameters);
+            return parameters.error(400, UploadForwarder.tooLarge(MAX_BYTES));
         }
         for (String header : UNSUPPORTED) {
             if (request.headers().contains(header)) {
-                return MasterResponses.error(
+                return parameters.error(
                         400,
                         header + " is not supported here, because the whole file is stored under a new id;"
-                                + " nothing was stored",
-                        parameters);
+                                + " nothing was stored");
             }
         }
         Optional<String> fault = request.query().fault().or(parameters::fault);
-        if (fault.isPresent()) return MasterResponses.error(400, fault.get() + "; nothing was stored", parameters);
+        if (fault.isPresent()) return parameters.error(400, fault.get() + "; nothing was stored");
         SubmittedFile file = SubmittedFile.of(request);
         AssignOptions options;
         try {
             options = AssignHandler.form(parameters).read(defaults);
         } catch (IllegalArgumentException e) {
-            return MasterResponses.error(500, "rpc error: code = Unknown desc = " + e.getMessage(), parameters);
+            return parameters.error(500, "rpc error: code = Unknown desc = " + e.getMessage());
         }
         return switch (assign(request, options)) {
             case AssignOutcome.Assigned assigned -> store(request, file, assigned, parameters);
             case AssignOutcome.RetryLater(var reason, int seconds) ->
-                MasterResponses.error(503, reason, parameters).header("Retry-After", Integer.toString(seconds));
+                parameters.error(503, reason).header("Retry-After", Integer.toString(seconds));
             case AssignOutcome.NotLeading() -> AssignHandler.notLeading(parameters);
-            case AssignOutcome.Rejected(var reason, var _) -> MasterResponses.error(500, reason, parameters);
-            case AssignOutcome.UnknownDataCenter(var reason) -> MasterResponses.error(500, reason, parameters);
+            case AssignOutcome.Rejected(var reason, var _) -> parameters.error(500, reason);
+            case AssignOutcome.UnknownDataCenter(var reason) -> parameters.error(500, reason);
         };
     }
 
@@ -126,16 +123,15 @@ final class SubmitHandler {
         } catch (RequestBodyException e) {
             throw e;
         } catch (IOException e) {
-            return MasterResponses.error(500, String.valueOf(e.getMessage()), parameters);
+            return parameters.error(500, String.valueOf(e.getMessage()));
         }
-        return MasterResponses.json(
+        return parameters.json(
                 201,
                 JsonObject.of(json -> json.put("fileName", file.name())
                         .put("fid", fid)
                         .put("fileUrl", PublicUrl.withoutScheme(location.publicUrl(), "/" + fid))
                         .put("size", stored.bytes())
-                        .put("eTag", stored.eTag())),
-                parameters);
+                        .put("eTag", stored.eTag())));
     }
 
     /**

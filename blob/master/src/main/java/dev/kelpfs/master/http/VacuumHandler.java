@@ -43,7 +43,7 @@ final class VacuumHandler {
             requireWholeCluster(parameters);
             threshold = threshold(parameters.text("garbageThreshold"));
         } catch (IllegalArgumentException e) {
-            return MasterResponses.error(406, String.valueOf(e.getMessage()), parameters);
+            return parameters.error(406, String.valueOf(e.getMessage()));
         }
         Future<Optional<Vacuumer.Summary>> sweep = threads.submit(() -> vacuumer.sweep(threshold));
         try {
@@ -51,7 +51,7 @@ final class VacuumHandler {
             // The summary is empty if a cluster-wide vacuum is already running, which does the same work.
             boolean failed =
                     summary.filter(known -> !known.failures().isEmpty()).isPresent();
-            return failed ? MasterResponses.error(500, summary.get().describe(), parameters) : status.apply(parameters);
+            return failed ? parameters.error(500, summary.get().describe()) : status.apply(parameters);
         } catch (ExecutionException e) {
             throw new IllegalStateException("vacuum sweep failed", e.getCause());
         }

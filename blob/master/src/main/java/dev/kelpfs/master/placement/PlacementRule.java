@@ -72,19 +72,6 @@ public final class PlacementRule {
         return new PlacementResult.Chosen(chosen);
     }
 
-    /**
-     * Checks whether the known servers could satisfy the constraints, ignoring capacity. A failed result includes the
-     * reason.
-     */
-    public static PlacementResult checkFeasible(
-            List<CandidateNode> known, PlacementConstraints constraints, RandomGenerator random) {
-        List<CandidateNode> emptied = known.stream()
-                .map(candidate -> new CandidateNode(
-                        candidate.nodeId(), candidate.dataCenter(), candidate.rack(), candidate.host(), 1))
-                .toList();
-        return choose(emptied, constraints, random);
-    }
-
     /** Returns whether these servers can hold all of a volume's replicas, with at most one replica per server. */
     static boolean canPlace(List<CandidateNode> free, PlacementConstraints constraints) {
         return !new Tree(free).mainRacks(constraints).isEmpty();

@@ -3,6 +3,7 @@ package dev.kelpfs.master.rpc;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.master.follower.GrpcForwarder;
+import dev.kelpfs.master.rpc.GrpcResponses.DiscardingObserver;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.wire.master.AssignResponse;
 import dev.kelpfs.wire.master.GetMasterConfigurationRequest;
@@ -16,12 +17,10 @@ import dev.kelpfs.wire.master.LookupVolumeResponse;
 import dev.kelpfs.wire.master.PingRequest;
 import dev.kelpfs.wire.master.PingResponse;
 import dev.kelpfs.wire.master.SeaweedGrpc;
-import dev.kelpfs.wire.master.VolumeLocation;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
@@ -113,20 +112,8 @@ public final class FollowerService implements BindableService {
 
     private <Q, A> void forwardToLeader(MethodDescriptor<Q, A> method, Q request, StreamObserver<A> observer) {
         boolean idempotent = !NON_IDEMPOTENT.contains(String.valueOf(method.getBareMethodName()));
-        blockingExecutor.execute(() -> {
-            try {
-                A message = forwarder.forward(method, request, idempotent);
-                observer.onNext(message);
-                observer.onCompleted();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                observer.onError(Status.UNAVAILABLE
-                        .withDescription("master is shutting down")
-                        .asRuntimeException());
-            } catch (RuntimeException e) {
-                observer.onError(GrpcResponses.failure(e));
-            }
-        });
+        blockingExecutor.execute(
+                () -> GrpcResponses.respond(observer, () -> forwarder.forward(method, request, idempotent)));
     }
 
     /**
@@ -141,8 +128,7 @@ public final class FollowerService implements BindableService {
             forwardToLeader(SeaweedGrpc.getLookupVolumeMethod(), request, observer);
             return;
         }
-        observer.onNext(local);
-        observer.onCompleted();
+        GrpcResponses.send(observer, local);
     }
 
     private void configuration(
@@ -152,8 +138,7 @@ public final class FollowerService implements BindableService {
                 .leader()
                 .map(ServerAddress::withBothPorts)
                 .orElse("");
-        observer.onNext(configuration.toBuilder().setLeader(leader).build());
-        observer.onCompleted();
+        GrpcResponses.send(observer, configuration.toBuilder().setLeader(leader).build());
     }
 
     private void ping(PingRequest request, StreamObserver<PingResponse> observer) {
@@ -162,42 +147,26 @@ public final class FollowerService implements BindableService {
             return;
         }
         long nanos = EpochNanos.now(clock);
-        observer.onNext(PingResponse.newBuilder()
-                .setStartTimeNs(nanos)
-                .setStopTimeNs(nanos)
-                .build());
-        observer.onCompleted();
+        GrpcResponses.send(
+                observer,
+                PingResponse.newBuilder()
+                        .setStartTimeNs(nanos)
+                        .setStopTimeNs(nanos)
+                        .build());
     }
 
     private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> observer) {
         Optional<ServerAddress> leader = responses.leadership().leader();
         // This master may have been elected without having started its term. Fail the call so that the volume server
         // retries immediately.
-        boolean aboutToLead =
-                leader.filter(responses.leadership().address()::isSameServer).isPresent();
-        if (leader.isEmpty() || aboutToLead) {
-            observer.onError(notLeader());
-        } else {
-            observer.onNext(HeartbeatResponse.newBuilder()
-                    .setLeader(leader.get().withBothPorts())
-                    .build());
-            observer.onCompleted();
-        }
-        return new DiscardingObserver<>();
+        return GrpcResponses.redirectHeartbeats(
+                observer,
+                leader.filter(known -> !responses.leadership().address().isSameServer(known)),
+                FollowerService::notLeader);
     }
 
     private StreamObserver<KeepConnectedRequest> sendLeader(StreamObserver<KeepConnectedResponse> observer) {
-        Optional<ServerAddress> leader = responses.leadership().leader();
-        if (leader.isEmpty()) {
-            observer.onError(notLeader());
-        } else {
-            observer.onNext(KeepConnectedResponse.newBuilder()
-                    .setVolumeLocation(
-                            VolumeLocation.newBuilder().setLeader(leader.get().withBothPorts()))
-                    .build());
-            observer.onCompleted();
-        }
-        return new DiscardingObserver<>();
+        return GrpcResponses.redirectClient(observer, responses.leadership().leader(), FollowerService::notLeader);
     }
 
     private AssignStreamHandler streamAssign(StreamObserver<AssignResponse> observer) {

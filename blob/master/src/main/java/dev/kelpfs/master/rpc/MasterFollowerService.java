@@ -5,6 +5,7 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.master.follower.FollowerVolumeMap;
+import dev.kelpfs.master.rpc.GrpcResponses.DiscardingObserver;
 import dev.kelpfs.master.topology.VolumeLocator.Found;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.rpc.RpcChannels;
@@ -19,7 +20,6 @@ import dev.kelpfs.wire.master.LookupVolumeResponse;
 import dev.kelpfs.wire.master.PingRequest;
 import dev.kelpfs.wire.master.PingResponse;
 import dev.kelpfs.wire.master.SeaweedGrpc;
-import dev.kelpfs.wire.master.VolumeLocation;
 import io.grpc.BindableService;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
@@ -109,10 +109,10 @@ public final class MasterFollowerService implements BindableService {
                 .filter(volume -> !(volumes.find(volume) instanceof Found.Available))
                 .collect(Collectors.toSet());
         if (unknown.isEmpty()) {
-            respond(response, () -> cachedLookups.of(request));
+            GrpcResponses.respond(response, () -> cachedLookups.of(request));
             return;
         }
-        blockingExecutor.execute(() -> respond(response, () -> {
+        blockingExecutor.execute(() -> GrpcResponses.respond(response, () -> {
             Function<VolumeId, Found> query = volumes.lookUp(unknown);
             return new LookupResponses(
                             (volume, collection) ->
@@ -122,31 +122,13 @@ public final class MasterFollowerService implements BindableService {
         }));
     }
 
-    /** Computes the response to a unary call. */
-    @FunctionalInterface
-    private interface Request<A> {
-        A respond();
-    }
-
-    private static <A> void respond(StreamObserver<A> observer, Request<A> query) {
-        A response;
-        try {
-            response = query.respond();
-        } catch (RuntimeException e) {
-            observer.onError(GrpcResponses.failure(e));
-            return;
-        }
-        observer.onNext(response);
-        observer.onCompleted();
-    }
-
     private void ping(PingRequest request, StreamObserver<PingResponse> response) {
         if (!request.getTarget().isEmpty()) {
             response.onError(notServed());
             return;
         }
         long nanos = EpochNanos.now(clock);
-        respond(
+        GrpcResponses.respond(
                 response,
                 () -> PingResponse.newBuilder()
                         .setStartTimeNs(nanos)
@@ -160,7 +142,7 @@ public final class MasterFollowerService implements BindableService {
         Optional<ServerAddress> leader = volumes.leader();
         if (leader.isEmpty()) response.onError(notServed());
         else {
-            blockingExecutor.execute(() -> respond(
+            blockingExecutor.execute(() -> GrpcResponses.respond(
                     response,
                     () -> SeaweedGrpc.newBlockingStub(channels.to(leader.get()))
                             .withDeadlineAfter(CONFIGURATION_TIMEOUT_SECONDS, TimeUnit.SECONDS)
@@ -169,27 +151,11 @@ public final class MasterFollowerService implements BindableService {
     }
 
     private StreamObserver<Heartbeat> redirectToLeader(StreamObserver<HeartbeatResponse> response) {
-        return redirect(
-                response,
-                leader -> HeartbeatResponse.newBuilder().setLeader(leader).build());
+        return GrpcResponses.redirectHeartbeats(response, volumes.leader(), this::notServed);
     }
 
     private StreamObserver<KeepConnectedRequest> sendLeader(StreamObserver<KeepConnectedResponse> response) {
-        return redirect(
-                response,
-                leader -> KeepConnectedResponse.newBuilder()
-                        .setVolumeLocation(VolumeLocation.newBuilder().setLeader(leader))
-                        .build());
-    }
-
-    private <Q, A> StreamObserver<Q> redirect(StreamObserver<A> response, Function<String, A> message) {
-        Optional<ServerAddress> leader = volumes.leader();
-        if (leader.isEmpty()) response.onError(notServed());
-        else {
-            response.onNext(message.apply(leader.get().withBothPorts()));
-            response.onCompleted();
-        }
-        return new DiscardingObserver<>();
+        return GrpcResponses.redirectClient(response, volumes.leader(), this::notServed);
     }
 
     private StatusRuntimeException notServed() {

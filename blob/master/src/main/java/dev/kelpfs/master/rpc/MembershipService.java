@@ -48,8 +48,7 @@ public final class MembershipService extends SeaweedImplBase {
                     .setIsLeader(
                             leadership.leader().filter(member::isSameServer).isPresent()));
         }
-        observer.onNext(list.build());
-        observer.onCompleted();
+        GrpcResponses.send(observer, list.build());
     }
 
     /** A membership change. Failures are reported to the client with their full message. */
@@ -94,9 +93,7 @@ public final class MembershipService extends SeaweedImplBase {
 
     private static <A> void apply(StreamObserver<A> observer, Change<A> change) {
         try {
-            A done = change.apply();
-            observer.onNext(done);
-            observer.onCompleted();
+            GrpcResponses.send(observer, change.apply());
         } catch (IOException | IllegalStateException e) {
             observer.onError(Status.FAILED_PRECONDITION
                     .withDescription(String.valueOf(e.getMessage()))

@@ -54,8 +54,6 @@ import dev.kelpfs.wire.master.VolumeListStreamResponse;
 import dev.kelpfs.wire.master.VolumeMarkReadonlyRequest;
 import dev.kelpfs.wire.master.VolumeMarkReadonlyResponse;
 import io.grpc.Context;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
@@ -122,21 +120,14 @@ public final class SeaweedService extends SeaweedImplBase {
             return;
         }
         Optional<AssignOutcome.Assigned> now = parts.assigner.assignNow(options);
-        if (now.isPresent()) respond(observer, parts.responses.assigned(now.get()));
-        else parts.blockingExecutor.execute(Context.current().wrap(() -> assignBlocking(options, observer)));
+        if (now.isPresent()) GrpcResponses.send(observer, parts.responses.assigned(now.get()));
+        else
+            parts.blockingExecutor.execute(
+                    Context.current().wrap(() -> GrpcResponses.respond(observer, () -> assignBlocking(options))));
     }
 
-    private void assignBlocking(AssignOptions options, StreamObserver<AssignResponse> observer) {
-        try {
-            respond(observer, parts.responses.assigned(parts.assigner.assign(options, Context.current()::isCancelled)));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            observer.onError(Status.UNAVAILABLE
-                    .withDescription("master is shutting down")
-                    .asRuntimeException());
-        } catch (RuntimeException e) {
-            observer.onError(GrpcResponses.failure(e));
-        }
+    private AssignResponse assignBlocking(AssignOptions options) throws InterruptedException {
+        return parts.responses.assigned(parts.assigner.assign(options, Context.current()::isCancelled));
     }
 
     @Override
@@ -144,19 +135,14 @@ public final class SeaweedService extends SeaweedImplBase {
         return new AssignStreamHandler(
                 request -> {
                     parts.responses.checkLeader();
-                    return parts.responses.assigned(parts.assigner.assign(
-                            parameters(request).read(parts.defaults), Context.current()::isCancelled));
+                    return assignBlocking(parameters(request).read(parts.defaults));
                 },
                 observer);
     }
 
     @Override
     public void lookupVolume(LookupVolumeRequest request, StreamObserver<LookupVolumeResponse> observer) {
-        try {
-            respond(observer, parts.responses.locations(request));
-        } catch (StatusRuntimeException e) {
-            observer.onError(e);
-        }
+        GrpcResponses.respond(observer, () -> parts.responses.locations(request));
     }
 
     @Override
@@ -218,12 +204,12 @@ public final class SeaweedService extends SeaweedImplBase {
 
     @Override
     public void disableVacuum(DisableVacuumRequest request, StreamObserver<DisableVacuumResponse> observer) {
-        respond(observer, parts.administration.disableVacuum(request));
+        GrpcResponses.send(observer, parts.administration.disableVacuum(request));
     }
 
     @Override
     public void enableVacuum(EnableVacuumRequest request, StreamObserver<EnableVacuumResponse> observer) {
-        respond(observer, parts.administration.enableVacuum(request));
+        GrpcResponses.send(observer, parts.administration.enableVacuum(request));
     }
 
     @Override
@@ -257,12 +243,13 @@ public final class SeaweedService extends SeaweedImplBase {
                 .leader()
                 .map(ServerAddress::withBothPorts)
                 .orElse("");
-        respond(observer, parts.configuration.toBuilder().setLeader(leader).build());
+        GrpcResponses.send(
+                observer, parts.configuration.toBuilder().setLeader(leader).build());
     }
 
     @Override
     public void listClusterNodes(ListClusterNodesRequest request, StreamObserver<ListClusterNodesResponse> observer) {
-        respond(
+        GrpcResponses.send(
                 observer,
                 ListClusterNodesResponse.newBuilder()
                         .addAllClusterNodes(parts.watchers
@@ -273,37 +260,15 @@ public final class SeaweedService extends SeaweedImplBase {
 
     @Override
     public void ping(PingRequest request, StreamObserver<PingResponse> observer) {
-        try {
-            respond(observer, parts.pings.ping(request));
-        } catch (RuntimeException e) {
-            observer.onError(GrpcResponses.failure(e));
-        }
-    }
-
-    /** The body of a unary call; may block. */
-    @FunctionalInterface
-    private interface Work<A> {
-        A respond() throws InterruptedException;
+        GrpcResponses.respond(observer, () -> parts.pings.ping(request));
     }
 
     /** Serves a call if this master is the leader and rejects it otherwise. */
-    private <A> void onLeader(StreamObserver<A> observer, Work<A> work) {
-        try {
+    private <A> void onLeader(StreamObserver<A> observer, GrpcResponses.Work<A> work) {
+        GrpcResponses.respond(observer, () -> {
             parts.responses.checkLeader();
-            respond(observer, work.respond());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            observer.onError(Status.UNAVAILABLE
-                    .withDescription("master is shutting down")
-                    .asRuntimeException());
-        } catch (RuntimeException e) {
-            observer.onError(GrpcResponses.failure(e));
-        }
-    }
-
-    private static <A> void respond(StreamObserver<A> observer, A message) {
-        observer.onNext(message);
-        observer.onCompleted();
+            return work.respond();
+        });
     }
 
     private static AssignParameters parameters(AssignRequest request) {

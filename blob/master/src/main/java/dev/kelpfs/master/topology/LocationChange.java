@@ -17,10 +17,6 @@ public record LocationChange(
         removedEcVolumes = List.copyOf(removedEcVolumes);
     }
 
-    static LocationChange removed(NodeLocation location, Collection<Integer> volumes, Collection<Integer> ecVolumes) {
-        return new LocationChange(location, List.of(), List.copyOf(volumes), List.of(), List.copyOf(ecVolumes));
-    }
-
     static LocationChange added(NodeLocation location, Collection<Integer> volumes, Collection<Integer> ecVolumes) {
         return new LocationChange(location, List.copyOf(volumes), List.of(), List.copyOf(ecVolumes), List.of());
     }

@@ -59,10 +59,6 @@ final class VolumeLoad {
         return Math.max(0, reportedBytes + pendingBytes);
     }
 
-    long reportedBytes() {
-        return reportedBytes;
-    }
-
     /** Returns the number of bytes that have been assigned but not yet reported as written. */
     long pendingBytes() {
         return pendingBytes;

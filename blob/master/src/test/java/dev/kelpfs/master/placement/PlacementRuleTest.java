@@ -109,8 +109,6 @@ class PlacementRuleTest {
         List<CandidateNode> full = List.of(new CandidateNode("a", "dc1", "r1", "h1", 0));
         assertThat(PlacementRule.choose(full, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), ANY))
                 .isInstanceOf(PlacementResult.NoSlots.class);
-        assertThat(PlacementRule.checkFeasible(full, PlacementConstraints.anywhere(ReplicaPlacement.SINGLE), ANY))
-                .isInstanceOf(PlacementResult.Chosen.class);
     }
 
     @Test
