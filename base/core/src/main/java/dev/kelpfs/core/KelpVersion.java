@@ -11,10 +11,17 @@ public final class KelpVersion {
     /** The Kelp release version. */
     public static final String RELEASE = "0.1.0";
 
+    private static final String MARKER = " kelp-";
+
     private KelpVersion() {}
 
     /** Returns the {@code Version} field of status responses, such as {@code 30GB 4.44 kelp-0.1.0}. */
     public static String full() {
-        return SIZE_LIMIT + " " + PROTOCOL + " kelp-" + RELEASE;
+        return SIZE_LIMIT + " " + PROTOCOL + MARKER + RELEASE;
+    }
+
+    /** Returns whether a server that reports this version runs Kelp rather than SeaweedFS. */
+    public static boolean isKelp(String version) {
+        return version.contains(MARKER);
     }
 }

@@ -61,10 +61,6 @@ public record ServerEnvironment(
         this(clock, ticker, random, disk, http, rpc, metrics, ServerTls.NONE, fatal);
     }
 
-    public ServerEnvironment withTls(ServerTls value) {
-        return new ServerEnvironment(clock, ticker, random, disk, http, rpc, metrics, value, flags, fatal);
-    }
-
     public ServerEnvironment withFatal(Consumer<String> value) {
         return new ServerEnvironment(clock, ticker, random, disk, http, rpc, metrics, tls, flags, value);
     }

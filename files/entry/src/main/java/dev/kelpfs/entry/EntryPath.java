@@ -172,4 +172,13 @@ public final class EntryPath implements Comparable<EntryPath> {
     public String toString() {
         return text;
     }
+
+    /** Returns whether the text is a valid path that parsing leaves unchanged. */
+    public static boolean isCanonical(String path) {
+        try {
+            return parse(path).toString().equals(path);
+        } catch (EntryPathException e) {
+            return false;
+        }
+    }
 }

@@ -322,6 +322,20 @@ public final class FilerClient implements AutoCloseable {
                 outcome -> true);
     }
 
+    /**
+     * Deletes an entry and its data.
+     *
+     * @param recursive whether to delete a directory's contents too
+     */
+    public void delete(String directory, String name, boolean recursive) throws FilerException {
+        delete(DeleteEntryRequest.newBuilder()
+                .setDirectory(directory)
+                .setName(name)
+                .setIsRecursive(recursive)
+                .setIsDeleteData(true)
+                .build());
+    }
+
     /** Atomically moves a file or an entire directory tree. */
     public void rename(String from, String to) throws FilerException {
         EntryName old = EntryName.of(from);

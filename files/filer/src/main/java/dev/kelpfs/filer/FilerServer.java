@@ -74,26 +74,6 @@ public final class FilerServer {
     private FilerServer() {}
 
     /**
-     * Opens the store and binds the ports, even if no master responds.
-     *
-     * @throws IOException if the store cannot be opened or a port cannot be bound; the message identifies which, and
-     *     nothing is left running
-     */
-    public static Server start(FilerConfig config, ServerEnvironment environment) throws IOException {
-        return start(config, environment, files -> {});
-    }
-
-    /**
-     * Starts a filer with in-process gateways.
-     *
-     * @param embedded receives the file access API before the ports are opened
-     */
-    public static Server start(FilerConfig config, ServerEnvironment environment, Consumer<LocalFiles> embedded)
-            throws IOException {
-        return start(config, environment, embedded, Optional.empty());
-    }
-
-    /**
      * Starts a filer with in-process gateways and an optional co-located volume server.
      *
      * @param volumes an in-process volume server of the same cluster, which must be stopped after the filer

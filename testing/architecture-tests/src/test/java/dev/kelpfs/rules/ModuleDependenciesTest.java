@@ -92,6 +92,7 @@ class ModuleDependenciesTest {
             Map.entry(
                     "s3",
                     Set.of(
+                            "repair",
                             "flags",
                             "core",
                             "wire",

@@ -137,10 +137,6 @@ enum CompletionShell {
                 .findFirst();
     }
 
-    String shellName() {
-        return shellName;
-    }
-
     /** Returns the file from which the shell loads a user's completion script. */
     Path file(Path home) {
         return home.resolve(relativePath);

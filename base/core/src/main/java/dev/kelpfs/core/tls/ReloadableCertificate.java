@@ -36,10 +36,6 @@ final class ReloadableCertificate extends X509ExtendedKeyManager {
         state = new State(state.number + 1, identity, state.identity);
     }
 
-    CertificateAndKey identity() {
-        return state.identity;
-    }
-
     private @Nullable String name(@Nullable String keyType) {
         State now = state;
         return now.identity.keyType().equals(keyType) ? Long.toString(now.number) : null;

@@ -105,9 +105,4 @@ record FileUrl(String volumeText, String keyText, String extension, String name)
             return 0;
         }
     }
-
-    /** Returns the last component of a path, which is used as the name of an unnamed raw upload. */
-    static String lastComponent(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
-    }
 }

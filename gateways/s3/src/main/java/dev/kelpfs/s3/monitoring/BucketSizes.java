@@ -2,13 +2,13 @@ package dev.kelpfs.s3.monitoring;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.repair.cluster.ClusterView;
+import dev.kelpfs.repair.cluster.CollectionTotals;
+import dev.kelpfs.repair.cluster.ShardRatios;
+import dev.kelpfs.repair.ec.ReportedRatios;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.wire.master.DataNodeInfo;
-import dev.kelpfs.wire.master.DiskInfo;
 import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.TopologyInfo;
-import dev.kelpfs.wire.master.VolumeEcShardInformationMessage;
-import dev.kelpfs.wire.master.VolumeInformationMessage;
 import dev.kelpfs.wire.master.VolumeListRequest;
 import io.grpc.StatusRuntimeException;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -34,22 +34,16 @@ public final class BucketSizes {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     /** Cache lifetime, so that one scrape queries the master only once. */
     private static final Duration CACHE_TTL = Duration.ofSeconds(5);
-    /** Number of data shards in an erasure-coded volume; the remaining shards hold parity. */
-    private static final int DATA_SHARDS = 10;
 
-    private final Supplier<TopologyInfo> topology;
+    private final Supplier<ClusterView> topology;
     private final Ticker ticker;
     private Map<String, Size> known = Map.of();
     private long cachedNanos;
 
     /** The size of one bucket. {@code bytes} and {@code files} exclude replicas. */
-    private static final class Size {
-        private long bytes;
-        private long files;
-        private long physicalBytes;
-    }
+    record Size(long bytes, long files, long physicalBytes) {}
 
-    private BucketSizes(Supplier<TopologyInfo> topology, Ticker ticker) {
+    private BucketSizes(Supplier<ClusterView> topology, Ticker ticker) {
         this.topology = topology;
         this.ticker = ticker;
         this.cachedNanos = ticker.nanos() - CACHE_TTL.toNanos();
@@ -62,7 +56,8 @@ public final class BucketSizes {
      */
     public static void register(
             PrometheusRegistry registry, RpcChannels channels, List<ServerAddress> masters, Ticker ticker) {
-        BucketSizes sizes = new BucketSizes(() -> fetchTopology(channels, masters), ticker);
+        ShardRatios ratios = new ReportedRatios(channels);
+        BucketSizes sizes = new BucketSizes(() -> ClusterView.of(fetchTopology(channels, masters), ratios), ticker);
         sizes.register(
                 registry,
                 "size_bytes",
@@ -111,45 +106,17 @@ public final class BucketSizes {
         return known;
     }
 
-    private static Map<String, Size> sum(TopologyInfo topology) {
+    static Map<String, Size> sum(ClusterView cluster) {
+        Map<String, Long> physical = new HashMap<>();
+        cluster.replicas()
+                .forEach(replica -> physical.merge(replica.info().getCollection(), replica.bytes(), Long::sum));
+        cluster.diskShards()
+                .forEach(shards -> physical.merge(shards.info().getCollection(), shards.bytes(), Long::sum));
         Map<String, Size> sizes = new TreeMap<>();
-        Map<Integer, VolumeInformationMessage> volumes = new HashMap<>();
-        Map<Integer, Long> ecFiles = new HashMap<>();
-        Map<Long, Long> dataShards = new HashMap<>();
-        List<DataNodeInfo> nodes = topology.getDataCenterInfosList().stream()
-                .flatMap(center -> center.getRackInfosList().stream())
-                .flatMap(rack -> rack.getDataNodeInfosList().stream())
-                .toList();
-        for (DiskInfo disk : nodes.stream()
-                .flatMap(node -> node.getDiskInfosMap().values().stream())
-                .toList()) {
-            for (VolumeInformationMessage volume : disk.getVolumeInfosList()) {
-                Size size = sizes.computeIfAbsent(volume.getCollection(), unknown -> new Size());
-                size.physicalBytes += volume.getSize();
-                if (volumes.putIfAbsent(volume.getId(), volume) != null) continue;
-                size.bytes += Math.max(0, volume.getSize() - volume.getDeletedByteCount());
-                size.files += Math.max(0, volume.getFileCount() - volume.getDeleteCount());
-            }
-            for (VolumeEcShardInformationMessage ecVolume : disk.getEcShardInfosList()) {
-                Size size = sizes.computeIfAbsent(ecVolume.getCollection(), unknown -> new Size());
-                long files = Math.max(0, ecVolume.getFileCount() - ecVolume.getDeleteCount());
-                size.files += Math.max(0, files - ecFiles.getOrDefault(ecVolume.getId(), 0L));
-                ecFiles.merge(ecVolume.getId(), files, Math::max);
-                addShards(size, ecVolume, dataShards);
-            }
-        }
+        CollectionTotals.byName(cluster)
+                .forEach((name, total) -> sizes.put(
+                        name, new Size(total.liveBytes(), total.liveFiles(), physical.getOrDefault(name, 0L))));
         sizes.remove("");
         return sizes;
-    }
-
-    private static void addShards(Size size, VolumeEcShardInformationMessage ecVolume, Map<Long, Long> known) {
-        int at = 0;
-        for (int shard = 0; shard < Integer.SIZE && at < ecVolume.getShardSizesCount(); shard++) {
-            if ((ecVolume.getEcIndexBits() >>> shard & 1) == 0) continue;
-            long bytes = ecVolume.getShardSizes(at++);
-            size.physicalBytes += bytes;
-            boolean isNew = known.putIfAbsent((long) ecVolume.getId() << Integer.SIZE | shard, bytes) == null;
-            if (isNew && shard < DATA_SHARDS) size.bytes += bytes;
-        }
     }
 }

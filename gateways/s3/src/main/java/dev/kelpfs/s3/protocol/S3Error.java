@@ -148,11 +148,6 @@ public enum S3Error {
         return status;
     }
 
-    /** Returns the default message. */
-    public String message() {
-        return message;
-    }
-
     /** Creates an exception with the default message. */
     public S3Exception failure() {
         return new S3Exception(this, message);

@@ -5,7 +5,6 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteMounts.Location;
@@ -94,19 +93,8 @@ public final class BucketUpdate implements AutoCloseable {
         mounts.storage(location.storage()).list(location.bucket(), location.key(), object -> {
             String path =
                     directory + "/" + object.key().substring(location.key().length());
-            if (isPath(path)) objects.put(path, object.etag());
+            if (EntryPath.isCanonical(path)) objects.put(path, object.etag());
         });
-    }
-
-    /**
-     * Returns whether the string is a valid, normalized path. Objects whose keys do not map to such a path are ignored.
-     */
-    private static boolean isPath(String path) {
-        try {
-            return EntryPath.parse(path).toString().equals(path);
-        } catch (EntryPathException e) {
-            return false;
-        }
     }
 
     private void compare(Located found, boolean replaces, Predicate<Entry> filter) throws IOException {

@@ -18,6 +18,7 @@ import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.LockAttributes;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.serving.Server;
@@ -1079,6 +1080,29 @@ class FilerShellCommandsIT {
         assertThat(runOk("s3.bucket.list")).contains("gallery", "quota:1073741824");
         runOk("s3.configure -user=anna -delete -apply; s3.user.delete -name=web; s3.policy -delete -name=web-gallery");
         runOk("s3.bucket.delete -name=gallery; s3.circuitBreaker -delete -apply");
+    }
+
+    @Test
+    void bucketWithALockedObjectIsNotDeleted() throws Exception {
+        runOk("s3.bucket.create -name=vault -withLock");
+        store("/buckets/vault/free", new byte[10]);
+        Entry.Builder held = Entry.newBuilder()
+                .setName("held")
+                .setContent(ByteString.copyFromUtf8("evidence"))
+                .putExtended(LockAttributes.MODE, ByteString.copyFromUtf8("GOVERNANCE"))
+                .putExtended(LockAttributes.UNTIL, ByteString.copyFromUtf8("99999999999"));
+        filer.create(CreateEntryRequest.newBuilder()
+                .setDirectory("/buckets/vault/z")
+                .setEntry(held)
+                .build());
+
+        assertThat(cluster.shell("s3.bucket.delete -name=vault").err()).contains("/buckets/vault/z/held is locked");
+        assertThat(filer.find("/buckets/vault/free")).isPresent();
+
+        runOk("s3.bucket.create -name=unlocked -withLock");
+        store("/buckets/unlocked/free", new byte[10]);
+        runOk("s3.bucket.delete -name=unlocked");
+        assertThat(filer.find("/buckets/unlocked")).isEmpty();
     }
 
     @Test

@@ -34,11 +34,6 @@ public record LoginSession(ConsoleSession stored, AccessKey key, Identity identi
         Permission(String action) {
             this.action = action;
         }
-
-        /** Returns the action name used in policies. */
-        public String action() {
-            return action;
-        }
     }
 
     /** Returns the session id, which is unique and not secret. */

@@ -3,7 +3,9 @@ package dev.kelpfs.shell.command;
 import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.Reporter;
+import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.FlagValues;
 import java.io.PrintStream;
@@ -29,6 +31,11 @@ public record CommandRun(
 
     public Admin admin() {
         return session.admin();
+    }
+
+    /** Returns the client of the session's filer, which stays open after the command. */
+    public FilerClient filer() throws ServerCallException {
+        return admin().filer().client();
     }
 
     /** Prints a message, to the error stream if the result is JSON. */

@@ -33,7 +33,7 @@ public final class ChunkCheck {
      * @return a description of the problem, or empty if all replicas have the chunk
      * @throws ServerCallException if the masters are unreachable
      */
-    public Optional<String> problem(FileChunk chunk) throws ServerCallException {
+    private Optional<String> problem(FileChunk chunk) throws ServerCallException {
         Optional<FileId> id = ChunkIds.of(chunk);
         if (id.isEmpty()) return Optional.of("invalid file id \"" + chunk.getFileId() + "\"");
         List<ServerAddress> servers = holders(id.get().volume());
@@ -90,5 +90,14 @@ public final class ChunkCheck {
         }
         holders.put(volume, found);
         return found;
+    }
+
+    /** Returns the problem of the first chunk that has one. */
+    Optional<String> firstProblem(List<FileChunk> chunks) throws ServerCallException {
+        for (FileChunk chunk : chunks) {
+            Optional<String> problem = problem(chunk);
+            if (problem.isPresent()) return problem;
+        }
+        return Optional.empty();
     }
 }

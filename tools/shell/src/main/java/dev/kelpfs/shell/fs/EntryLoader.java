@@ -52,7 +52,7 @@ final class EntryLoader {
      */
     EntryLoader(CommandRun run, int concurrency) throws CommandException, ServerCallException {
         this.run = run;
-        this.filer = run.admin().filer().client();
+        this.filer = run.filer();
         this.concurrency = concurrency;
         this.permits = new Semaphore(concurrency);
         this.data = new FileVerification(filer, new ChunkCheck(run.admin()));

@@ -98,8 +98,7 @@ public final class FileCommands {
 
     private static void cd(CommandRun run) throws CommandException, IOException {
         String path = run.arguments().isEmpty() ? "/" : Paths.one(run);
-        if (!Selection.isDirectory(run.admin().filer().client(), path))
-            throw new CommandException(path + " is not a directory");
+        if (!Selection.isDirectory(run.filer(), path)) throw new CommandException(path + " is not a directory");
         run.session().cwd().changeDirectory(path);
     }
 
@@ -110,7 +109,7 @@ public final class FileCommands {
     private static void ls(CommandRun run) throws CommandException, IOException {
         boolean json = run.wantsJson();
         boolean isLong = run.flags().isOn("l");
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         Selection selection = Selection.of(filer, Paths.oneOrCurrent(run));
         long[] count = new long[1];
         new EntryWalk(filer).children(selection.directory(), selection.prefix(), (directory, entry) -> {
@@ -159,7 +158,7 @@ public final class FileCommands {
     }
 
     private static void tree(CommandRun run) throws CommandException, IOException {
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         String path = Paths.oneOrCurrent(run);
         if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is not a directory");
         run.out().println(path);
@@ -208,7 +207,7 @@ public final class FileCommands {
 
     private static void du(CommandRun run) throws CommandException, IOException {
         boolean json = run.wantsJson();
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         String path = Paths.oneOrCurrent(run);
         Selection selection = Selection.of(filer, path);
         try (Progress progress = run.progress("scanning", "entries")) {
@@ -267,7 +266,7 @@ public final class FileCommands {
             if (EntryContent.isEncryptedByGateway(entry)) {
                 throw new CommandException(path + " is encrypted by the S3 gateway and can only be read through S3");
             }
-            FilerClient filer = run.admin().filer().client();
+            FilerClient filer = run.filer();
             try (InputStream in = filer.data().open(filer.withContent(path, entry))) {
                 in.transferTo(run.out());
             }
@@ -276,7 +275,7 @@ public final class FileCommands {
 
     private static void mkdir(CommandRun run) throws CommandException, IOException {
         if (run.arguments().isEmpty()) throw new CommandException("a directory path is required");
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);
             Optional<Entry> existing = path.equals("/") ? Optional.empty() : filer.find(path);
@@ -317,7 +316,7 @@ public final class FileCommands {
 
     private static void mv(CommandRun run) throws CommandException, IOException {
         if (run.arguments().size() != 2) throw new CommandException("expected two paths: source and destination");
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         String from = Paths.resolve(run, run.arguments().getFirst());
         String to = Paths.resolve(run, run.arguments().getLast());
         if (Selection.isDirectory(filer, to)) to = EntryWalk.join(to, Selection.name(from));
@@ -333,7 +332,7 @@ public final class FileCommands {
 
     private static void rm(CommandRun run) throws CommandException, IOException {
         if (run.arguments().isEmpty()) throw new CommandException("at least one path is required");
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         List<String> failures = new ArrayList<>();
         for (String argument : run.arguments()) {
             String path = Paths.resolve(run, argument);

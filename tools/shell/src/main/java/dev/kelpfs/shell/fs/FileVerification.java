@@ -131,10 +131,6 @@ public final class FileVerification {
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
-        for (FileChunk chunk : all) {
-            Optional<String> problem = chunks.problem(chunk);
-            if (problem.isPresent()) return problem;
-        }
-        return Optional.empty();
+        return chunks.firstProblem(all);
     }
 }

@@ -51,7 +51,7 @@ final class FsConfigureCommand {
     private FsConfigureCommand() {}
 
     private static void run(CommandRun run) throws CommandException, IOException {
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         String prefix = run.flags().text("locationPrefix");
         boolean isChanging =
                 run.flags().changed().stream().anyMatch(flag -> !flag.name().equals("locationPrefix"));

@@ -50,7 +50,7 @@ final class FsDistributeChunksCommand {
         String path = Paths.resolve(run, run.required("path"));
         Entry file = Paths.entry(run, path);
         List<FileChunk> chunks = new ArrayList<>();
-        run.admin().filer().client().data().visitChunks(file, chunk -> {
+        run.filer().data().visitChunks(file, chunk -> {
             if (!chunk.getIsChunkManifest()) chunks.add(chunk);
         });
         chunks.sort(Comparator.comparingLong(FileChunk::getOffset));
@@ -116,7 +116,7 @@ final class FsDistributeChunksCommand {
                     .toList();
             moved.put(chunks.get(i), candidates.get(i % candidates.size()).id());
         }
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         int count = EntryChunks.move(
                         filer, Selection.parent(path), file, chunk -> Optional.ofNullable(moved.get(chunk)))
                 .orElseThrow(() -> new CommandException(path + " was modified concurrently; run the command again"));

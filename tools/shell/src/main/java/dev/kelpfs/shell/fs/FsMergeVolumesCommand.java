@@ -58,7 +58,7 @@ final class FsMergeVolumesCommand {
         else if (!run.flags().isOn("apply")) run.out().println("dry run: no data moved; use -apply to move it");
         if (plan.isEmpty() || !run.flags().isOn("apply")) return;
         run.requireLock();
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         String root = Paths.resolve(run, run.flags().text("dir"));
         if (!root.equals("/") && filer.find(root).isEmpty())
             throw new CommandException("directory " + root + " not found");

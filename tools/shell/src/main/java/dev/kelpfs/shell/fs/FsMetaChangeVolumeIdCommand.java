@@ -48,7 +48,7 @@ final class FsMetaChangeVolumeIdCommand {
 
     private static void run(CommandRun run) throws CommandException, IOException {
         Map<Integer, Integer> volumes = mapping(run);
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         ChunkCheck check = new ChunkCheck(run.admin());
         boolean isApplied = run.flags().isOn("apply");
         Counts counts = new Counts();
@@ -57,10 +57,14 @@ final class FsMetaChangeVolumeIdCommand {
         EntryWalk.Visitor change = (directory, entry) -> {
             String path = EntryWalk.join(directory, entry.getName());
             ChunkVolumes ids = new ChunkVolumes(filer.data(), path, volumes, false);
-            Optional<String> unreadable = tryRemap(() -> ids.rename(entry.getChunksList()));
-            if (unreadable.isEmpty() && ids.renamed().isEmpty()) return;
-            Optional<String> problem =
-                    unreadable.isPresent() || run.flags().isOn("force") ? unreadable : missing(check, ids.renamed());
+            try {
+                ids.rename(entry.getChunksList());
+            } catch (IOException e) {
+                counts.skipped.add(path + ": cannot read its chunk manifest: " + e.getMessage());
+                return;
+            }
+            if (ids.renamed().isEmpty()) return;
+            Optional<String> problem = run.flags().isOn("force") ? Optional.empty() : check.firstProblem(ids.renamed());
             if (problem.isPresent()) {
                 counts.skipped.add(path + ": " + problem.get());
                 return;
@@ -81,23 +85,6 @@ final class FsMetaChangeVolumeIdCommand {
         if (!counts.skipped.isEmpty()) throw new CommandException("skipped: " + String.join("; ", counts.skipped));
     }
 
-    private interface Renaming {
-        void run() throws IOException;
-    }
-
-    /**
-     * Runs a remapping and returns its error message, if any, so that an unreadable manifest skips only the affected
-     * file.
-     */
-    private static Optional<String> tryRemap(Renaming renaming) {
-        try {
-            renaming.run();
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("cannot read its chunk manifest: " + e.getMessage());
-        }
-    }
-
     /**
      * Saves the entry with the remapped volume ids.
      *
@@ -114,14 +101,6 @@ final class FsMetaChangeVolumeIdCommand {
             throw e;
         }
         return EntryChunks.replace(filer, directory, entry, renamed, ids.stored());
-    }
-
-    private static Optional<String> missing(ChunkCheck check, List<FileChunk> renamed) throws IOException {
-        for (FileChunk chunk : renamed) {
-            Optional<String> problem = check.problem(chunk);
-            if (problem.isPresent()) return problem;
-        }
-        return Optional.empty();
     }
 
     private static Map<Integer, Integer> mapping(CommandRun run) throws CommandException, IOException {

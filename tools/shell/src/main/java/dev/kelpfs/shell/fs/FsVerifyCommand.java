@@ -3,11 +3,11 @@ package dev.kelpfs.shell.fs;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.PastChanges;
-import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.repair.cluster.CollectionTotals;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
@@ -41,7 +41,7 @@ final class FsVerifyCommand {
 
     private static void run(CommandRun run) throws CommandException, IOException {
         boolean json = run.wantsJson();
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         String path = Paths.oneOrCurrent(run);
         if (!Selection.isDirectory(filer, path)) throw new CommandException(path + " is not a directory");
         Duration age = run.flags().duration("modifyTimeAgo");

@@ -15,7 +15,6 @@ import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.sync.notify.ExistingEntries;
 import dev.kelpfs.sync.notify.NotificationQueue;
 import dev.kelpfs.sync.notify.NotificationSettings;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FullEntry;
 import java.io.ByteArrayOutputStream;
@@ -185,7 +184,7 @@ public final class MetadataCommands {
             if (!path.equals("/")) Paths.entry(run, path);
             ExistingEntries.Result sent;
             try (Progress _ = run.progress("sending events", "")) {
-                sent = ExistingEntries.publish(run.admin().filer().client(), path, queues);
+                sent = ExistingEntries.publish(run.filer(), path, queues);
             }
             run.out().println("total " + sent.directories() + " directories, " + sent.files() + " files");
             if (sent.outage().isPresent()) {
@@ -222,18 +221,13 @@ public final class MetadataCommands {
                     "-daysAgo must be between 0 and " + MAX_LOG_DAYS + ", got " + Long.toUnsignedString(days));
         }
         long since = run.admin().clock().instant().minus(Duration.ofDays(days)).getEpochSecond();
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         List<String> old = new ArrayList<>();
         new EntryWalk(filer).children(SYSTEM_LOG, "", (directory, day) -> {
             if (isOld(day, since)) old.add(day.getName());
         });
         for (String day : old) {
-            filer.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(SYSTEM_LOG)
-                    .setName(day)
-                    .setIsRecursive(true)
-                    .setIsDeleteData(true)
-                    .build());
+            filer.delete(SYSTEM_LOG, day, true);
             if (run.flags().isOn("v")) run.out().println("deleted " + EntryWalk.join(SYSTEM_LOG, day));
         }
         run.out().println("deleted " + old.size() + " days of change logs");

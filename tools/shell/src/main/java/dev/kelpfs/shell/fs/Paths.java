@@ -39,7 +39,7 @@ final class Paths {
 
     /** Returns the entry at a path. */
     static Entry entry(CommandRun run, String path) throws CommandException, IOException {
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         Optional<Entry> found = filer.find(path);
         if (found.isPresent()) return found.get();
         throw missing(filer, path);

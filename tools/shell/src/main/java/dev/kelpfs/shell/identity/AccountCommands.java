@@ -133,7 +133,7 @@ public final class AccountCommands {
     private static void delete(CommandRun run) throws CommandException, IOException {
         String id = run.required("id");
         String root = root(id);
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         // Scan the buckets before taking the lock, because there may be many.
         List<String> buckets = Buckets.of(run.admin()).all().stream()
                 .filter(bucket -> Buckets.text(bucket, Buckets.OWNER).equals(id))

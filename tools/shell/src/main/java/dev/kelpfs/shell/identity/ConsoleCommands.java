@@ -7,7 +7,6 @@ import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,7 +58,7 @@ public final class ConsoleCommands {
     }
 
     private static List<ConsoleSession> sessions(CommandRun run) throws IOException {
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         Instant now = run.admin().clock().instant();
         List<ConsoleSession> found = new ArrayList<>();
         new EntryWalk(filer)
@@ -91,14 +90,7 @@ public final class ConsoleCommands {
         if (found.isEmpty())
             throw new CommandException("session not found; run console.session.list to see the active sessions");
         for (ConsoleSession each : found) {
-            run.admin()
-                    .filer()
-                    .client()
-                    .delete(DeleteEntryRequest.newBuilder()
-                            .setDirectory(ConsoleSession.DIRECTORY.toString())
-                            .setName(each.id())
-                            .setIsDeleteData(true)
-                            .build());
+            run.filer().delete(ConsoleSession.DIRECTORY.toString(), each.id(), false);
         }
         run.out().println("revoked " + found.size() + (found.size() == 1 ? " session" : " sessions"));
     }

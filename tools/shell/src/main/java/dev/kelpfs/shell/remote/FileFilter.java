@@ -44,7 +44,7 @@ final class FileFilter {
                 pattern(run, "exclude", false));
     }
 
-    private static PathMatcher pattern(CommandRun run, String flag, boolean defaultValue) throws CommandException {
+    static PathMatcher pattern(CommandRun run, String flag, boolean defaultValue) throws CommandException {
         String text = run.flags().text(flag);
         try {
             return text.isEmpty()

@@ -2,7 +2,6 @@ package dev.kelpfs.shell.remote;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
@@ -78,7 +77,7 @@ final class MetadataSync {
         // Some clients store an empty directory as a key with a trailing slash.
         if (relative.isEmpty() || relative.endsWith("/")) return;
         String path = directory + "/" + relative;
-        if (!isPath(path)) {
+        if (!EntryPath.isCanonical(path)) {
             count(Action.UNUSABLE);
             return;
         }
@@ -88,18 +87,6 @@ final class MetadataSync {
         if (action == Action.CREATE) action = create(path, object);
         else if (action == Action.UPDATE) action = update(path, object);
         count(action);
-    }
-
-    /**
-     * Returns whether a key maps to a valid path. Remote keys may contain segments such as {@code ..} or overly long
-     * names.
-     */
-    private static boolean isPath(String path) {
-        try {
-            return EntryPath.parse(path).toString().equals(path);
-        } catch (EntryPathException e) {
-            return false;
-        }
     }
 
     private void count(Action action) {

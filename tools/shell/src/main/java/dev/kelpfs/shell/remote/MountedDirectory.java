@@ -2,6 +2,7 @@ package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.remote.RemoteMounts.Location;
@@ -28,12 +29,6 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
         void run(MountedDirectory directory) throws IOException, CommandException;
     }
 
-    /** Receives a file and its parent directory. */
-    @FunctionalInterface
-    interface FileVisitor {
-        void visit(String directory, Entry file) throws IOException;
-    }
-
     /** Runs a command on the directory given by {@code -dir}. */
     static void run(CommandRun run, Work work) throws CommandException, ServerCallException {
 
@@ -48,8 +43,8 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
             return;
         }
         try {
-            RemoteDefinitions definitions = new RemoteDefinitions(
-                    run.admin().filer().client(), run.admin().clock());
+            RemoteDefinitions definitions =
+                    new RemoteDefinitions(run.filer(), run.admin().clock());
             run(run, List.copyOf(definitions.mounts().all().keySet()), work);
         } catch (IOException e) {
             throw new CommandException(String.valueOf(e.getMessage()));
@@ -58,7 +53,7 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
 
     private static void run(CommandRun run, List<String> paths, Work work)
             throws CommandException, ServerCallException {
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         try {
             RemoteDefinitions definitions =
                     new RemoteDefinitions(filer, run.admin().clock());
@@ -119,11 +114,11 @@ record MountedDirectory(FilerClient filer, RemoteDefinitions definitions, String
     }
 
     /** Visits all files under the directory, recursively. */
-    void visit(FileVisitor visitor) throws IOException {
+    void visit(EntryWalk.Visitor visitor) throws IOException {
         visit(path, visitor);
     }
 
-    private void visit(String directory, FileVisitor visitor) throws IOException {
+    private void visit(String directory, EntryWalk.Visitor visitor) throws IOException {
         for (Listing entries = filer.list(directory); entries.hasNext(); ) {
             Entry entry = entries.next();
 

@@ -2,6 +2,7 @@ package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.FileRewrites;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.remote.RemoteMounts;
@@ -106,7 +107,7 @@ public final class RemoteCommands {
     }
 
     /** Wraps a visitor so that it sees only matching files that are not cached. */
-    private static MountedDirectory.FileVisitor missing(FileFilter filter, MountedDirectory.FileVisitor visitor) {
+    private static EntryWalk.Visitor missing(FileFilter filter, EntryWalk.Visitor visitor) {
         return (parent, file) -> {
             boolean isCached = file.getChunksCount() > 0
                     || file.getContent().size() > 0

@@ -67,8 +67,8 @@ final class RemoteConfigureCommand {
     private static void run(CommandRun run) throws CommandException, ServerCallException {
         FlagValues flags = run.flags();
         try {
-            RemoteDefinitions definitions = new RemoteDefinitions(
-                    run.admin().filer().client(), run.admin().clock());
+            RemoteDefinitions definitions =
+                    new RemoteDefinitions(run.filer(), run.admin().clock());
             String name = flags.text("name");
             if (name.isEmpty()) {
                 for (RemoteConf storage : definitions.storages()) run.json(redacted(storage));

@@ -40,7 +40,7 @@ final class RemoteCopyLocalCommand {
         FileFilter filter = FileFilter.of(run);
         String directory = MountedDirectory.path(run);
         try (BucketUpdate update = BucketUpdate.of(
-                run.admin().filer().client(),
+                run.filer(),
                 directory,
                 run.flags().isOn("forceUpdate"),
                 filter::matches,

@@ -8,13 +8,11 @@ import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.remote.RemoteStorageLocation;
 import java.io.IOException;
-import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /** The {@code remote.mount.buckets} command. Source: docs/protocol/shell.md, Command overview. */
 final class RemoteMountBucketsCommand {
@@ -38,12 +36,12 @@ final class RemoteMountBucketsCommand {
     private RemoteMountBucketsCommand() {}
 
     private static void run(CommandRun run) throws CommandException, IOException {
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         RemoteDefinitions definitions = new RemoteDefinitions(filer, run.admin().clock());
         String storage = run.required("remote");
         Map<String, String> bucketsByPath = new TreeMap<>();
         try (RemoteStorage remote = definitions.open(storage)) {
-            PathMatcher matcher = matcher(run.flags().text("bucketPattern"));
+            PathMatcher matcher = FileFilter.pattern(run, "bucketPattern", true);
             String parent = filer.configuration().getDirBuckets();
             for (String bucket : remote.buckets()) {
                 if (!matcher.matches(Path.of(bucket))) continue;
@@ -76,13 +74,5 @@ final class RemoteMountBucketsCommand {
         if (bucketsByPath.isEmpty()) run.out().println("no unmounted buckets found in " + storage);
         else if (!run.flags().isOn("apply"))
             run.out().println("dry run: nothing mounted; use -apply to mount the buckets");
-    }
-
-    private static PathMatcher matcher(String pattern) throws CommandException {
-        try {
-            return pattern.isEmpty() ? name -> true : FileSystems.getDefault().getPathMatcher("glob:" + pattern);
-        } catch (PatternSyntaxException e) {
-            throw new CommandException("-bucketPattern is not a valid glob pattern (e.g. photos-*): " + e.getMessage());
-        }
     }
 }

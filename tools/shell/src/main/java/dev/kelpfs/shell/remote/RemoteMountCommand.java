@@ -52,7 +52,7 @@ final class RemoteMountCommand {
     private RemoteMountCommand() {}
 
     private static void run(CommandRun run) throws CommandException, ServerCallException {
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         RemoteDefinitions definitions = new RemoteDefinitions(filer, run.admin().clock());
         try {
             if (run.flags().text("dir").isEmpty()) list(run, definitions);

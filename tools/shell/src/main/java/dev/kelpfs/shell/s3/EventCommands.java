@@ -9,7 +9,6 @@ import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
@@ -128,7 +127,7 @@ public final class EventCommands {
     }
 
     private static void run(CommandRun run) throws CommandException, IOException {
-        FilerClient filer = run.admin().filer().client();
+        FilerClient filer = run.filer();
         String name = run.flags().text("name");
         if (name.isEmpty()) {
             list(run, filer);
@@ -206,11 +205,7 @@ public final class EventCommands {
     }
 
     private static void remove(FilerClient filer, String directory, String name) throws IOException {
-        filer.delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(directory)
-                .setName(name)
-                .setIsDeleteData(true)
-                .build());
+        filer.delete(directory, name, false);
     }
 
     private static void list(CommandRun run, FilerClient filer) throws CommandException, IOException {

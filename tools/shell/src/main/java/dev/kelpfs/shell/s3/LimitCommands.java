@@ -6,11 +6,10 @@ import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.PathRules;
 import dev.kelpfs.admin.files.SharedSettings;
-import dev.kelpfs.admin.volume.CollectionTotals;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.repair.cluster.CollectionTotals;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FilerConf;
 import dev.kelpfs.wire.s3.S3CircuitBreakerConfig;
@@ -131,13 +130,7 @@ public final class LimitCommands {
             String directory = buckets.path(bucket.getName()) + "/.uploads";
             new EntryWalk(buckets.filer()).children(directory, "", (_, upload) -> {
                 if (upload.getAttributes().getCrtime() > before) return;
-                buckets.filer()
-                        .delete(DeleteEntryRequest.newBuilder()
-                                .setDirectory(directory)
-                                .setName(upload.getName())
-                                .setIsRecursive(true)
-                                .setIsDeleteData(true)
-                                .build());
+                buckets.filer().delete(directory, upload.getName(), true);
                 run.out().println("deleted " + directory + "/" + upload.getName());
             });
         }
@@ -151,8 +144,7 @@ public final class LimitCommands {
         }
         boolean isChanging = isScoped || run.flags().isOn("delete");
         boolean applies = isChanging && run.flags().isOn("apply");
-        SharedSettings file =
-                new SharedSettings(run.admin().filer().client(), CIRCUIT_BREAKER_FILE, CIRCUIT_BREAKER_FILE_MODE);
+        SharedSettings file = new SharedSettings(run.filer(), CIRCUIT_BREAKER_FILE, CIRCUIT_BREAKER_FILE_MODE);
         byte[][] limits = new byte[1][];
         if (applies) file.change(current -> limits[0] = limits(run, current));
         else limits[0] = limits(run, file.read());

@@ -1,11 +1,6 @@
-package dev.kelpfs.admin.volume;
+package dev.kelpfs.repair.cluster;
 
 import dev.kelpfs.core.VolumeId;
-import dev.kelpfs.repair.cluster.ClusterView;
-import dev.kelpfs.repair.cluster.DiskShards;
-import dev.kelpfs.repair.cluster.ReplicatedVolume;
-import dev.kelpfs.repair.cluster.VolumeReplica;
-import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.wire.master.VolumeInformationMessage;
 import java.util.Collections;
 import java.util.Comparator;
