@@ -1,6 +1,7 @@
 package dev.kelpfs.client;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.DaemonThreads;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
@@ -59,15 +60,13 @@ final class AbandonedIds implements AutoCloseable {
         pending.add(new Pending(id, 0, ticker.nanos() + FIRST_INTERVAL.toNanos()));
         if (task == null) {
             task = new PeriodicTask(
-                            "deleting abandoned uploads", AbandonedIds::thread, ticker, FIRST_INTERVAL, this::deleteDue)
+                            "deleting abandoned uploads",
+                            DaemonThreads.named("kelp-client-abandoned"),
+                            ticker,
+                            FIRST_INTERVAL,
+                            this::deleteDue)
                     .start();
         }
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "kelp-client-abandoned");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** Deletes the ids whose interval has passed, in one batch. */

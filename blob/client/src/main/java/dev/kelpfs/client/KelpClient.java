@@ -1,6 +1,7 @@
 package dev.kelpfs.client;
 
 import dev.kelpfs.client.FileUploads.Piece;
+import dev.kelpfs.core.DaemonThreads;
 import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
@@ -56,11 +57,7 @@ public final class KelpClient implements AutoCloseable {
 
     private KelpClient(ClientOptions options, Function<FileId, String> readTokens) {
         this.options = options;
-        this.threads = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, "kelp-client");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.threads = Executors.newCachedThreadPool(DaemonThreads.named("kelp-client"));
         SecureRandom random = new SecureRandom();
         this.runtime = RpcRuntime.start(1, threads);
         this.channels = new RpcChannels(runtime, options.tls());

@@ -1,5 +1,6 @@
 package dev.kelpfs.filerclient;
 
+import dev.kelpfs.core.DaemonThreads;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
@@ -53,14 +54,12 @@ final class FilerChoice implements AutoCloseable {
         Arrays.fill(checkedResponses, -1);
         // Real time, like the deadlines of the probes.
         this.checks = new PeriodicTask(
-                "filer liveness check", FilerChoice::daemon, Ticker.system(), CHECK_INTERVAL, this::check);
+                "filer liveness check",
+                DaemonThreads.named("kelp-filer-liveness"),
+                Ticker.system(),
+                CHECK_INTERVAL,
+                this::check);
         if (filers.size() > 1) checks.start();
-    }
-
-    private static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "kelp-filer-liveness");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** Returns the index of the filer that last responded; initially 0. */

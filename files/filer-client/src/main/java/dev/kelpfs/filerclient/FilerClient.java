@@ -6,6 +6,7 @@ import static dev.kelpfs.filerclient.FilerCalls.withId;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.core.DaemonThreads;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerCalls.WithoutIds;
@@ -83,11 +84,7 @@ public final class FilerClient implements AutoCloseable {
     private final KelpExtensions extensions = new KelpExtensions();
 
     private FilerClient(FilerClientOptions options, Function<FileId, String> readTokens) {
-        this.threads = Executors.newCachedThreadPool(task -> {
-            Thread thread = new Thread(task, "kelp-filer-client");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.threads = Executors.newCachedThreadPool(DaemonThreads.named("kelp-filer-client"));
         this.runtime = RpcRuntime.start(1, threads);
         this.channels = new RpcChannels(runtime, options.tls());
         this.calls = new FilerCalls(options, channels);

@@ -43,8 +43,16 @@ public final class BlockPool {
 
     /** Returns a pool for one file, of up to 6 MiB on the heap. */
     public static BlockPool forOneFile() {
-        return new BlockPool(
-                HEAP_BLOCK_BYTES, HEAP_BLOCKS, 0, bytes -> new Allocation(ByteBuffer.allocate(bytes), () -> {}));
+        return new BlockPool(HEAP_BLOCK_BYTES, HEAP_BLOCKS, 0, BlockPool::onHeap);
+    }
+
+    /** Returns a pool without memory, for a file that is read only where it is asked to. */
+    public static BlockPool none() {
+        return new BlockPool(HEAP_BLOCK_BYTES, 0, 0, BlockPool::onHeap);
+    }
+
+    private static Allocation onHeap(int bytes) {
+        return new Allocation(ByteBuffer.allocate(bytes), () -> {});
     }
 
     int blockBytes() {

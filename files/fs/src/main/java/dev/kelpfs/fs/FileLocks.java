@@ -1,6 +1,7 @@
 package dev.kelpfs.fs;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.DaemonThreads;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.filerclient.FilerClient;
@@ -301,14 +302,13 @@ public final class FileLocks<F> implements AutoCloseable {
 
     private synchronized void startRenewal() {
         if (renewal == null)
-            renewal = new PeriodicTask("renewing file locks", FileLocks::daemon, ticker, RENEWAL_INTERVAL, this::renew)
+            renewal = new PeriodicTask(
+                            "renewing file locks",
+                            DaemonThreads.named("kelp-file-locks"),
+                            ticker,
+                            RENEWAL_INTERVAL,
+                            this::renew)
                     .start();
-    }
-
-    private static Thread daemon(Runnable task) {
-        Thread thread = new Thread(task, "kelp-file-locks");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /** Removes a range from its owner's locks, and returns whether any was affected. */

@@ -238,7 +238,7 @@ abstract class AttributeFileSystem extends FileSystem {
     }
 
     final FileStatus status(Entry entry, Path path) {
-        return EntryAttributes.status(entry, path, blockBytes);
+        return new EntryStatus(entry, path, blockBytes);
     }
 
     /** Builds the entry for a new directory or empty file. */

@@ -1,13 +1,10 @@
 package dev.kelpfs.hadoop;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.fs.ModifiedEntry;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
-import org.apache.hadoop.fs.FileStatus;
-import org.apache.hadoop.fs.Path;
 import org.apache.hadoop.fs.permission.FsPermission;
 import org.jspecify.annotations.Nullable;
 
@@ -22,43 +19,6 @@ final class EntryAttributes {
     private static final int NANOS_PER_MILLI = 1_000_000;
 
     private EntryAttributes() {}
-
-    /**
-     * Converts an entry into a file status.
-     *
-     * @param path the fully qualified path, with scheme and authority
-     */
-    static FileStatus status(Entry entry, Path path, long blockBytes) {
-        FuseAttributes attributes = entry.getAttributes();
-        boolean directory = EntryMode.isDirectory(entry);
-        String owner = attributes.getUserName().isEmpty()
-                ? Integer.toUnsignedString(attributes.getUid())
-                : attributes.getUserName();
-        String group = attributes.getGroupNameCount() == 0
-                ? Integer.toUnsignedString(attributes.getGid())
-                : attributes.getGroupName(0);
-        return new EntryStatus(
-                directory ? 0 : EntryContent.size(entry),
-                directory,
-                blockBytes,
-                millis(attributes.getMtime(), attributes.getMtimeNs()),
-                millis(attributes.getAtime(), attributes.getAtimeNs()),
-                permission(attributes.getFileMode()),
-                owner,
-                group,
-                path,
-                directory ? "" : etag(entry));
-    }
-
-    /**
-     * Derives an ETag from the last chunk's id and the file size, since every content change alters at least one of the
-     * two.
-     */
-    private static String etag(Entry file) {
-        int chunks = file.getChunksCount();
-        if (chunks == 0) return EntryContent.etag(file).orElse("");
-        return file.getChunks(chunks - 1).getFileId() + "-" + EntryContent.size(file);
-    }
 
     /** Builds the entry for a directory or empty file. The filer sets its timestamps. */
     static Entry created(boolean directory, FsPermission permission, String owner, String group) {
@@ -107,11 +67,11 @@ final class EntryAttributes {
         return rest | (permission.toShort() & PERMISSIONS) | (permission.getStickyBit() ? EntryMode.STICKY : 0);
     }
 
-    private static FsPermission permission(int mode) {
+    static FsPermission permission(int mode) {
         return new FsPermission((short) ((mode & PERMISSIONS) | ((mode & EntryMode.STICKY) == 0 ? 0 : 01000)));
     }
 
-    private static long millis(long seconds, int nanos) {
+    static long millis(long seconds, int nanos) {
         return seconds * MILLIS_PER_SECOND + nanos / NANOS_PER_MILLI;
     }
 

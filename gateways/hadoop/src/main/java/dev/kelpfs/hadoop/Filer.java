@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WriteSpec.Place;
 import dev.kelpfs.client.Placement;
+import dev.kelpfs.core.DaemonThreads;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.entry.EntryMode;
@@ -11,6 +12,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.fs.BlockPool;
 import dev.kelpfs.fs.FilerFiles;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.wire.filer.Entry;
@@ -42,7 +44,12 @@ final class Filer extends FilerFiles {
     private final OpenFile.Settings writes;
     private final SecureRandom random = new SecureRandom();
     private final ThreadPoolExecutor reads = new ThreadPoolExecutor(
-            MAX_READS, MAX_READS, 30, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), Filer::thread);
+            MAX_READS,
+            MAX_READS,
+            30,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            DaemonThreads.named("kelp-hadoop"));
 
     private Filer(ConnectionSettings settings, FilerClientOptions options) {
         super(FilerClient.connect(options), List.of());
@@ -51,12 +58,6 @@ final class Filer extends FilerFiles {
                 .placed(Place.of(Placement.DEFAULT.replicated(settings.replication())))
                 .withChunksOf(settings.chunkBytes());
         this.writes = new OpenFile.Settings(data, MAX_UPLOADS, client().threads(), options.clock());
-    }
-
-    private static Thread thread(Runnable task) {
-        Thread thread = new Thread(task, "kelp-hadoop");
-        thread.setDaemon(true);
-        return thread;
     }
 
     /**
@@ -84,6 +85,10 @@ final class Filer extends FilerFiles {
         byte[] name = new byte[WRITER_BYTES];
         random.nextBytes(name);
         return ByteString.copyFrom(name);
+    }
+
+    OpenFile open(EntryPath path, Entry file, BlockPool readMemory) {
+        return new OpenFile(this, writes, () -> path, file, readMemory);
     }
 
     OpenFile.Settings writes() {

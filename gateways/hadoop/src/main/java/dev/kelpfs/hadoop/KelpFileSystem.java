@@ -18,6 +18,9 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
+import org.apache.hadoop.fs.CompositeCrcFileChecksum;
 import org.apache.hadoop.fs.CreateFlag;
 import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FSDataOutputStream;
@@ -34,6 +37,7 @@ import org.apache.hadoop.fs.RemoteIterator;
 import org.apache.hadoop.fs.impl.AbstractFSBuilderImpl;
 import org.apache.hadoop.fs.impl.OpenFileParameters;
 import org.apache.hadoop.fs.permission.FsPermission;
+import org.apache.hadoop.util.DataChecksum;
 import org.apache.hadoop.util.Progressable;
 import org.apache.hadoop.util.functional.RemoteIterators;
 import org.jspecify.annotations.Nullable;
@@ -45,10 +49,12 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe once {@link #initialize} has returned. Cheap to create, because all instances share their connections.
  */
 public class KelpFileSystem extends AttributeFileSystem implements LeaseRecoverable {
+    /** Bytes per CRC, which HDFS includes in the checksum's algorithm name. It does not affect the checksum value. */
+    private static final int BYTES_PER_CRC = 512;
 
     @Override
     public FSDataInputStream open(Path path, int bufferSize) throws IOException {
-        return open(path, ReadPolicy.ADAPTIVE);
+        return open(path, "adaptive");
     }
 
     @Override
@@ -58,8 +64,7 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
                 parameters.getMandatoryKeys(),
                 Options.OpenFileOptions.FS_OPTION_OPENFILE_STANDARD_OPTIONS,
                 "for " + path);
-        ReadPolicy policy =
-                ReadPolicy.of(parameters.getOptions().get(Options.OpenFileOptions.FS_OPTION_OPENFILE_READ_POLICY, ""));
+        String policy = parameters.getOptions().get(Options.OpenFileOptions.FS_OPTION_OPENFILE_READ_POLICY, "");
         CompletableFuture<FSDataInputStream> opened = new CompletableFuture<>();
         try {
             opened.complete(open(path, policy));
@@ -69,12 +74,12 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
         return opened;
     }
 
-    private FSDataInputStream open(Path path, ReadPolicy policy) throws IOException {
+    private FSDataInputStream open(Path path, String policy) throws IOException {
         statistics.incrementReadOps(1);
         EntryPath at = entryPath(path);
         Entry file = filer().readable(at, filer().file(at));
         return new FSDataInputStream(
-                new KelpInputStream(new OpenedFile(filer(), at, file), policy, StreamStatistics.ofReads(statistics)));
+                new KelpInputStream(filer(), at, file, policy, StreamStatistics.ofReads(statistics)));
     }
 
     @Override
@@ -305,8 +310,11 @@ public class KelpFileSystem extends AttributeFileSystem implements LeaseRecovera
     @Override
     public @Nullable FileChecksum getFileChecksum(Path path, long length) throws IOException {
         if (!hasChecksums()) return null;
-        try (FSDataInputStream in = open(path, ReadPolicy.SEQUENTIAL)) {
-            return ContentChecksum.of(in, length);
+        try (CheckedInputStream in = new CheckedInputStream(open(path, "sequential"), new CRC32C())) {
+            // Skipping reads all the bytes, or those up to the end of the file.
+            long unused = in.skip(length);
+            return new CompositeCrcFileChecksum(
+                    (int) in.getChecksum().getValue(), DataChecksum.Type.CRC32C, BYTES_PER_CRC);
         }
     }
 

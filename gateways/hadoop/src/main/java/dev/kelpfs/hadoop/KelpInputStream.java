@@ -1,13 +1,22 @@
 package dev.kelpfs.hadoop;
 
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.fs.BlockPool;
+import dev.kelpfs.fs.OpenFile;
+import dev.kelpfs.wire.filer.Entry;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.apache.hadoop.fs.ByteBufferPositionedReadable;
 import org.apache.hadoop.fs.ByteBufferReadable;
 import org.apache.hadoop.fs.CanSetDropBehind;
@@ -17,14 +26,15 @@ import org.apache.hadoop.fs.FSExceptionMessages;
 import org.apache.hadoop.fs.FSInputStream;
 import org.apache.hadoop.fs.FileRange;
 import org.apache.hadoop.fs.StreamCapabilities;
+import org.apache.hadoop.fs.VectoredReadUtils;
+import org.apache.hadoop.fs.impl.CombinedFileRange;
 import org.apache.hadoop.fs.statistics.IOStatistics;
 import org.apache.hadoop.fs.statistics.IOStatisticsSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a snapshot of one file, taken when it was opened. Small reads are served from a {@value #BLOCK_BYTES}-byte
- * buffer, and sequential reads use a stream with read-ahead. Positioned reads fetch only the requested range and run in
- * parallel.
+ * Reads a snapshot of one file, taken when it was opened. Small reads are served from a {@value #BUFFER_BYTES}-byte buffer.
+ * Positioned and vectored reads fetch only the requested ranges and run in parallel.
  *
  * <p>Thread-safe.
  */
@@ -36,51 +46,58 @@ final class KelpInputStream extends FSInputStream
                 CanSetDropBehind,
                 StreamCapabilities,
                 IOStatisticsSource {
-    static final int BLOCK_BYTES = 64 << 10;
+    private static final int BUFFER_BYTES = 64 << 10;
 
-    /**
-     * Maximum forward seek that reuses the open stream. Up to this distance, skipping bytes is cheaper than a new
-     * request.
-     */
-    private static final int MAX_SKIP_BYTES = 256 << 10;
+    /** Maximum gap between merged ranges. Up to this size, one larger read is cheaper than two requests. */
+    private static final int MAX_GAP_BYTES = 64 << 10;
 
-    private final OpenedFile file;
-    private final ReadPolicy policy;
+    /** Maximum size of one request for merged ranges. */
+    private static final int MAX_MERGED_BYTES = 4 << 20;
+
+    private static final Set<String> RANDOM_POLICIES =
+            Set.of("random", "vector", "parquet", "orc", "columnar", "hbase");
+    private static final Set<String> OTHER_POLICIES =
+            Set.of("adaptive", "default", "sequential", "whole-file", "csv", "json", "avro");
+
+    private final EntryPath path;
+    private final Executor threads;
     private final StreamStatistics statistics;
-    private long position;
-    /** End offset of the last read, or -1 before the first. */
-    private long lastEnd = -1;
 
-    private volatile Block block = Block.NONE;
-    private @Nullable InputStream ahead;
-    private long aheadPosition;
+    /** The file for reads at the position, which reads ahead unless access is random. */
+    private final OpenFile streamed;
+
+    /** The file for positioned reads. Its monitor guards it. */
+    private final OpenFile exact;
+
+    private long position;
+    private ByteBuffer buffer = ByteBuffer.allocate(0);
+    private long bufferStart;
     private volatile boolean closed;
 
-    /** A buffered range of the file. */
-    private record Block(long start, byte[] bytes) {
-        static final Block NONE = new Block(0, new byte[0]);
-
-        int read(long position, byte[] to, int offset, int length) {
-            long from = position - start;
-            if (from < 0 || from >= bytes.length) return 0;
-            int count = (int) Math.min(length, bytes.length - from);
-            System.arraycopy(bytes, (int) from, to, offset, count);
-            return count;
-        }
-    }
-
-    KelpInputStream(OpenedFile file, ReadPolicy policy, StreamStatistics statistics) {
-        this.file = file;
-        this.policy = policy;
+    /**
+     * Creates a stream.
+     *
+     * @param policies the expected access patterns, comma-separated in order of preference; unknown names are ignored
+     */
+    KelpInputStream(Filer filer, EntryPath path, Entry entry, String policies, StreamStatistics statistics) {
+        boolean isRandom = Stream.of(policies.toLowerCase(Locale.ROOT).split(","))
+                .map(String::strip)
+                .filter(name -> RANDOM_POLICIES.contains(name) || OTHER_POLICIES.contains(name))
+                .limit(1)
+                .anyMatch(RANDOM_POLICIES::contains);
+        this.path = path;
+        this.threads = filer.reads();
         this.statistics = statistics;
+        this.streamed = filer.open(path, entry, isRandom ? BlockPool.none() : BlockPool.forOneFile());
+        this.exact = filer.open(path, entry, BlockPool.none());
     }
 
     @Override
     public synchronized void seek(long target) throws IOException {
         requireOpen();
         if (target < 0) throw new EOFException(FSExceptionMessages.NEGATIVE_SEEK + " " + target);
-        if (target > file.length()) {
-            throw new EOFException(FSExceptionMessages.CANNOT_SEEK_PAST_EOF + " " + target + " of " + file.length());
+        if (target > exact.size()) {
+            throw new EOFException(FSExceptionMessages.CANNOT_SEEK_PAST_EOF + " " + target + " of " + exact.size());
         }
         position = target;
     }
@@ -99,7 +116,7 @@ final class KelpInputStream extends FSInputStream
     @Override
     public synchronized int available() throws IOException {
         requireOpen();
-        return (int) Math.min(Integer.MAX_VALUE, file.length() - position);
+        return (int) Math.min(Integer.MAX_VALUE, exact.size() - position);
     }
 
     @Override
@@ -110,143 +127,124 @@ final class KelpInputStream extends FSInputStream
 
     @Override
     public synchronized int read(byte[] to, int offset, int length) throws IOException {
-        Objects.checkFromIndexSize(offset, length, to.length);
+        return read(ByteBuffer.wrap(to, offset, length));
+    }
+
+    @Override
+    public synchronized int read(ByteBuffer to) throws IOException {
         requireOpen();
-        if (length == 0) return 0;
-        if (position >= file.length()) return -1;
-        int count = block.read(position, to, offset, length);
-        if (count == 0) count = fetch(to, offset, length);
+        if (!to.hasRemaining()) return 0;
+        if (position >= exact.size()) return -1;
+        boolean isBuffered = position >= bufferStart && position < bufferStart + buffer.limit();
+        if (!isBuffered && to.remaining() < BUFFER_BYTES) fillBuffer();
+        int count = isBuffered || to.remaining() < BUFFER_BYTES
+                ? readBuffer(to)
+                : streamed.read(position, to.remaining()).copyTo(to);
         position += count;
-        lastEnd = position;
         statistics.add(count);
         return count;
     }
 
-    private int fetch(byte[] to, int offset, int length) throws IOException {
-        InputStream stream = streamAt(position);
-        if (stream == null) {
-            if (length >= BLOCK_BYTES) return file.read(position, to, offset, length);
-            // Near the end of the file, buffer the whole last block: many formats have a footer index that is read
-            // backwards in small pieces.
-            long start = Math.max(0, Math.min(position, file.length() - BLOCK_BYTES));
-            byte[] bytes = new byte[(int) Math.min(BLOCK_BYTES, file.length() - start)];
-            file.readFully(start, bytes, 0, bytes.length);
-            block = new Block(start, bytes);
-            return block.read(position, to, offset, length);
-        }
-        if (length >= BLOCK_BYTES) {
-            int count = stream.read(to, offset, length);
-            if (count < 0)
-                throw new EOFException(file + " ended unexpectedly at byte " + position + " of " + file.length());
-            aheadPosition += count;
-            return count;
-        }
-        byte[] bytes = stream.readNBytes((int) Math.min(BLOCK_BYTES, file.length() - position));
-        if (bytes.length == 0)
-            throw new EOFException(file + " ended unexpectedly at byte " + position + " of " + file.length());
-        block = new Block(position, bytes);
-        aheadPosition += bytes.length;
-        return block.read(position, to, offset, length);
+    private void fillBuffer() throws IOException {
+        // Near the end, buffer the whole tail: many formats have a footer that is read backwards in small pieces.
+        long start = Math.max(0, Math.min(position, exact.size() - BUFFER_BYTES));
+        ByteBuffer filled = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, exact.size()));
+        streamed.read(start, filled.capacity()).copyTo(filled);
+        buffer = filled;
+        bufferStart = start;
     }
 
-    /** Returns the read-ahead stream positioned at the target, or null if the reads are not sequential. */
-    private @Nullable InputStream streamAt(long target) throws IOException {
-        if (ahead != null && target >= aheadPosition && target - aheadPosition <= MAX_SKIP_BYTES) {
-            ahead.skipNBytes(target - aheadPosition);
-            aheadPosition = target;
-            return ahead;
-        }
-        closeAhead();
-        boolean isSequential = policy == ReadPolicy.SEQUENTIAL || (policy == ReadPolicy.ADAPTIVE && target == lastEnd);
-        if (!isSequential || file.length() - target <= BLOCK_BYTES) return null;
-        ahead = file.open(target, file.length() - target);
-        aheadPosition = target;
-        return ahead;
-    }
-
-    private void closeAhead() throws IOException {
-        InputStream stream = ahead;
-        ahead = null;
-        if (stream != null) stream.close();
+    private int readBuffer(ByteBuffer to) {
+        int from = (int) (position - bufferStart);
+        int count = Math.min(to.remaining(), buffer.limit() - from);
+        to.put(buffer.array(), from, count);
+        return count;
     }
 
     @Override
     public int read(long from, byte[] to, int offset, int length) throws IOException {
         validatePositionedReadArgs(from, to, offset, length);
-        requireOpen();
-        if (length == 0) return 0;
-        if (from >= file.length()) return -1;
-        int count = block.read(from, to, offset, length);
-        if (count == 0) count = file.read(from, to, offset, length);
-        statistics.add(count);
-        return count;
-    }
-
-    @Override
-    public synchronized int read(ByteBuffer to) throws IOException {
-        if (!to.hasRemaining()) return 0;
-        if (to.hasArray()) {
-            int count = read(to.array(), to.arrayOffset() + to.position(), to.remaining());
-            if (count > 0) to.position(to.position() + count);
-            return count;
-        }
-        byte[] bytes = new byte[Math.min(to.remaining(), MergedRange.MAX_BYTES)];
-        int count = read(bytes, 0, bytes.length);
-        if (count > 0) to.put(bytes, 0, count);
-        return count;
+        return read(from, ByteBuffer.wrap(to, offset, length));
     }
 
     @Override
     public int read(long from, ByteBuffer to) throws IOException {
-        byte[] bytes = new byte[Math.min(to.remaining(), MergedRange.MAX_BYTES)];
-        int count = read(from, bytes, 0, bytes.length);
-        if (count > 0) to.put(bytes, 0, count);
-        return count;
+        if (from < 0) throw new EOFException(FSExceptionMessages.NEGATIVE_SEEK + " " + from);
+        int count = fetch(from, to);
+        statistics.add(count);
+        return count == 0 && to.hasRemaining() ? -1 : count;
+    }
+
+    /** Fills a buffer, unless the file ends first. */
+    private int fetch(long from, ByteBuffer to) throws IOException {
+        requireOpen();
+        OpenFile.Read read;
+        synchronized (exact) {
+            read = exact.read(from, to.remaining());
+        }
+        return read.copyTo(to);
     }
 
     @Override
     public void readFully(long from, ByteBuffer to) throws IOException {
-        long next = from;
-        while (to.hasRemaining()) {
-            int count = read(next, to);
-            if (count < 0) throw new EOFException(FSExceptionMessages.EOF_IN_READ_FULLY);
-            next += count;
-        }
+        read(from, to);
+        if (to.hasRemaining()) throw new EOFException(FSExceptionMessages.EOF_IN_READ_FULLY);
     }
 
     @Override
     public int minSeekForVectorReads() {
-        return MergedRange.MAX_GAP_BYTES;
+        return MAX_GAP_BYTES;
     }
 
     @Override
     public int maxReadSizeForVectorReads() {
-        return MergedRange.MAX_BYTES;
+        return MAX_MERGED_BYTES;
     }
 
     @Override
     public void readVectored(List<? extends FileRange> ranges, IntFunction<ByteBuffer> allocate) throws IOException {
         requireOpen();
         Objects.requireNonNull(allocate, "allocate");
-        for (FileRange range : ranges) {
+        List<FileRange> sorted = new ArrayList<>(ranges);
+        sorted.sort(Comparator.comparingLong(FileRange::getOffset));
+        long end = 0;
+        for (FileRange range : sorted) {
             if (range.getLength() < 0)
                 throw new IllegalArgumentException("range length must not be negative: " + range);
-            if (range.getOffset() < 0 || range.getOffset() + range.getLength() > file.length()) {
-                throw new EOFException(range + " is out of bounds for " + file + " (" + file.length() + " bytes)");
-            }
+            if (range.getOffset() < 0 || range.getOffset() + range.getLength() > exact.size())
+                throw new EOFException(range + " is out of bounds for " + path + " (" + exact.size() + " bytes)");
+            if (range.getOffset() < end)
+                throw new IllegalArgumentException("ranges overlap at byte " + range.getOffset());
+            end = range.getOffset() + range.getLength();
+            range.setData(new CompletableFuture<>());
         }
-        statistics.add(VectoredRead.start(file, ranges, allocate, this::requireOpen));
+        for (CombinedFileRange merged :
+                VectoredReadUtils.mergeSortedRanges(sorted, 1, MAX_GAP_BYTES, MAX_MERGED_BYTES)) {
+            threads.execute(() -> complete(merged, allocate));
+            statistics.add(merged.getLength());
+        }
     }
 
-    /** Releases buffers and connections. The next read reacquires them. */
+    private void complete(CombinedFileRange merged, IntFunction<ByteBuffer> allocate) {
+        try {
+            ByteBuffer bytes = ByteBuffer.allocate(merged.getLength());
+            fetch(merged.getOffset(), bytes);
+            for (FileRange range : merged.getUnderlying()) {
+                ByteBuffer part = bytes.slice((int) (range.getOffset() - merged.getOffset()), range.getLength());
+                range.getData()
+                        .complete(allocate.apply(range.getLength()).put(part).flip());
+            }
+        } catch (IOException | RuntimeException | OutOfMemoryError e) {
+            // Fail the futures so that the caller does not wait forever, even if buffer allocation runs out of memory.
+            merged.getUnderlying().forEach(range -> range.getData().completeExceptionally(e));
+        }
+    }
+
+    /** Releases the buffers. The next read allocates them again. */
     @Override
     public synchronized void unbuffer() {
-        block = Block.NONE;
-        try {
-            closeAhead();
-        } catch (IOException ignored) {
-            // Closing a read-only stream cannot lose data.
-        }
+        buffer = ByteBuffer.allocate(0);
+        streamed.close();
     }
 
     /** Ignored, because read-ahead adapts to the access pattern. */
@@ -277,13 +275,12 @@ final class KelpInputStream extends FSInputStream
     }
 
     @Override
-    public synchronized void close() throws IOException {
+    public synchronized void close() {
         closed = true;
-        block = Block.NONE;
-        closeAhead();
+        unbuffer();
     }
 
     private void requireOpen() throws IOException {
-        if (closed) throw new IOException(file + ": " + FSExceptionMessages.STREAM_IS_CLOSED);
+        if (closed) throw new IOException(path + ": " + FSExceptionMessages.STREAM_IS_CLOSED);
     }
 }

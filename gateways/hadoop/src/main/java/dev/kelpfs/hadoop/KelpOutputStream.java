@@ -55,7 +55,7 @@ final class KelpOutputStream extends OutputStream implements Syncable, StreamCap
      */
     KelpOutputStream(Filer filer, EntryPath path, Entry entry, ByteString writer, StreamStatistics statistics) {
         this.path = path;
-        this.file = new OpenFile(filer, filer.writes(), () -> path, entry, BlockPool.forOneFile());
+        this.file = filer.open(path, entry, BlockPool.none());
         this.statistics = statistics;
         this.blockBytes = filer.writes().data().chunkBytes();
         this.blockStart = file.size();

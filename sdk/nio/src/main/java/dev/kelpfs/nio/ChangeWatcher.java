@@ -1,6 +1,7 @@
 package dev.kelpfs.nio;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.DaemonThreads;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.fs.FilerFiles;
 import dev.kelpfs.wire.filer.Entry;
@@ -48,9 +49,7 @@ final class ChangeWatcher implements WatchService {
                 Set.of(events),
                 files.follow("watcher", directory.entryPath(), files.client().latestChangeNanos()));
         keys.add(key);
-        Thread thread = new Thread(key::follow, "kelp-watcher");
-        thread.setDaemon(true);
-        thread.start();
+        DaemonThreads.named("kelp-watcher").newThread(key::follow).start();
         return key;
     }
 
