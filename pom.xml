@@ -35,6 +35,7 @@
     <module>files/chunks</module>
     <module>files/filer-client</module>
     <module>files/fs</module>
+    <module>files/nio</module>
     <module>files/remote</module>
     <module>files/remote-clouds</module>
     <module>files/store-redis</module>
@@ -63,7 +64,6 @@
     <module>tools/cli</module>
     <module>sdk/cluster</module>
     <module>sdk/embedded</module>
-    <module>sdk/nio</module>
     <module>sdk/junit</module>
     <module>sdk/clients</module>
     <module>testing/architecture-tests</module>

@@ -15,6 +15,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-core</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-wire</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-content</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-serving</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-entry</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-fs</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filesystem</artifactId></dependency>

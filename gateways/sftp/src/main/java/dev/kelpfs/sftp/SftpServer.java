@@ -1,16 +1,9 @@
 package dev.kelpfs.sftp;
 
-import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.GatewayCredentials;
-import dev.kelpfs.filesystem.LocalFileTree;
-import dev.kelpfs.filesystem.LocalFiles;
-import dev.kelpfs.filesystem.RemoteFileTree;
+import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.http.ListenAddresses;
-import dev.kelpfs.identity.FileAccess;
-import dev.kelpfs.identity.stored.StoredIdentities;
+import dev.kelpfs.identity.stored.FileGateway;
 import dev.kelpfs.nio.KelpFileSystem;
-import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import dev.kelpfs.sftp.key.HostKeys;
@@ -55,39 +48,20 @@ public final class SftpServer {
 
     private SftpServer() {}
 
-    /**
-     * Starts a server backed by a filer in this process.
-     *
-     * @throws IOException if the port cannot be bound, or a key or the users file is unusable
-     */
-    public static Server start(SftpConfig config, LocalFiles files, ServerEnvironment environment) throws IOException {
-        FileTree tree = new LocalFileTree(files);
-        return Server.start(KIND, config.server(), environment, server -> wire(server, config, tree));
+    /** Returns a server that is ready to start. */
+    public static FileGateway of(SftpConfig config) {
+        return new FileGateway(
+                KIND,
+                config.server(),
+                config.get(SftpConfig.IDENTITIES),
+                (server, backend) -> wire(server, config, backend));
     }
 
-    /**
-     * Starts a server backed by remote filers.
-     *
-     * @param filers filers that serve the same namespace; the first to respond is used
-     */
-    public static Server start(SftpConfig config, List<ServerAddress> filers, ServerEnvironment environment)
-            throws IOException {
-        GatewayCredentials credentials = new GatewayCredentials(config.server(), environment);
-        RemoteFileTree remote = RemoteFileTree.connect(credentials.options(filers), credentials::readToken);
-        return Server.start(KIND, config.server(), environment, server -> {
-            server.addComponent(remote);
-            credentials.follow(server);
-            wire(server, config, remote);
-        });
-    }
-
-    private static void wire(ServerBuilder server, SftpConfig config, FileTree files) throws IOException {
+    private static void wire(ServerBuilder server, SftpConfig config, FileGateway.Backend backend) throws IOException {
         JdkKeys.register();
         ServerEnvironment environment = server.environment();
-        StoredIdentities identities = StoredIdentities.open(
-                files, config.get(SftpConfig.IDENTITIES), environment.clock(), environment.random());
-        SftpUsers users = SftpUsers.open(
-                config.get(SftpConfig.USERS), identities, new FileAccess(files, identities, environment.clock()));
+        FileApi files = backend.files();
+        SftpUsers users = SftpUsers.open(config.get(SftpConfig.USERS), backend.identities(), backend.access());
         server.onReload(users::reload);
         SshListener ssh = (SshListener) org.apache.sshd.server.ServerBuilder.builder()
                 .factory(SshListener::new)
@@ -126,7 +100,7 @@ public final class SftpServer {
         listen(server, config, ssh);
     }
 
-    private static List<KeyPair> hostKeys(SftpConfig config, FileTree files, ServerEnvironment environment)
+    private static List<KeyPair> hostKeys(SftpConfig config, FileApi files, ServerEnvironment environment)
             throws IOException {
         if (config.get(SftpConfig.HOST_KEYS).isEmpty()) return HostKeys.stored(files, environment.clock());
         List<KeyPair> keys = new ArrayList<>();

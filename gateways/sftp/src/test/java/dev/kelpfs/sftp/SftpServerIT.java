@@ -99,7 +99,7 @@ class SftpServerIT {
                 .add(ClusterBuilder.master(directory.resolve("master"), identity()))
                 .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), identity()))
                 .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
-                .add(context -> SftpServer.start(config, context.files(), context.environment()))
+                .add(context -> SftpServer.of(config).start(context.files(), context.environment()))
                 .start();
         port = cluster.members().getLast().address().httpPort();
         CLIENT.setServerKeyVerifier(AcceptAllServerKeyVerifier.INSTANCE);
@@ -343,7 +343,7 @@ class SftpServerIT {
                         Listeners.ephemeral(external.orElseThrow().getHostAddress())),
                 Identities.NONE);
         Server server = cluster.add(
-                        context -> SftpServer.start(config, context.files(), context.environment()),
+                        context -> SftpServer.of(config).start(context.files(), context.environment()),
                         runtime::environment)
                 .server();
 

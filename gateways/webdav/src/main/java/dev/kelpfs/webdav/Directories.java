@@ -2,7 +2,7 @@ package dev.kelpfs.webdav;
 
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.fs.NewEntries;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.identity.FileAccess.Use;

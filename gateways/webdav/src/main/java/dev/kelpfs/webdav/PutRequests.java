@@ -3,7 +3,7 @@ package dev.kelpfs.webdav;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.fs.NewEntries;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.fs.WholeFiles;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;

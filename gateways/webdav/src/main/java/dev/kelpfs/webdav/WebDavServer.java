@@ -2,22 +2,15 @@ package dev.kelpfs.webdav;
 
 import dev.kelpfs.content.RangeResponses;
 import dev.kelpfs.content.RangeResponses.RangeRules;
-import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.tls.Tls;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.GatewayCredentials;
-import dev.kelpfs.filesystem.LocalFileTree;
-import dev.kelpfs.filesystem.LocalFiles;
-import dev.kelpfs.filesystem.RemoteFileTree;
-import dev.kelpfs.fs.NewEntries;
 import dev.kelpfs.http.ErrorResponses;
 import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Routes;
-import dev.kelpfs.identity.FileAccess;
-import dev.kelpfs.identity.stored.StoredIdentities;
+import dev.kelpfs.identity.stored.FileGateway;
 import dev.kelpfs.serving.CertificateRefresh;
-import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerBuilder;
 import dev.kelpfs.serving.ServerEnvironment;
 import java.io.IOException;
@@ -31,50 +24,23 @@ public final class WebDavServer {
 
     private WebDavServer() {}
 
-    /**
-     * Starts a server for a filer in this process.
-     *
-     * @throws IOException if a port cannot be bound, or the filer cannot be read
-     */
-    public static Server start(WebDavConfig config, LocalFiles files, ServerEnvironment environment)
-            throws IOException {
-        FileTree tree = new LocalFileTree(files);
-        StoredIdentities identities = StoredIdentities.open(
-                tree, config.get(WebDavConfig.IDENTITIES), environment.clock(), environment.random());
-        return Server.start(KIND, config.server(), environment, server -> wire(server, config, tree, identities));
+    /** Returns a server that is ready to start. */
+    public static FileGateway of(WebDavConfig config) {
+        return new FileGateway(
+                KIND,
+                config.server(),
+                config.get(WebDavConfig.IDENTITIES),
+                (server, backend) -> wire(server, config, backend));
     }
 
-    /**
-     * Starts a server for filers in other processes.
-     *
-     * @param filers filers that share a namespace; the first to respond is used
-     * @throws IOException if no filer responds, or a port cannot be bound
-     */
-    public static Server start(WebDavConfig config, List<ServerAddress> filers, ServerEnvironment environment)
+    private static void wire(ServerBuilder server, WebDavConfig config, FileGateway.Backend backend)
             throws IOException {
-        GatewayCredentials credentials = new GatewayCredentials(config.server(), environment);
-        RemoteFileTree remote = RemoteFileTree.connect(credentials.options(filers), credentials::readToken);
-        try {
-            StoredIdentities identities = StoredIdentities.open(
-                    remote, config.get(WebDavConfig.IDENTITIES), environment.clock(), environment.random());
-            return Server.start(KIND, config.server(), environment, server -> {
-                credentials.follow(server);
-                server.addComponent(remote);
-                wire(server, config, remote, identities);
-            });
-        } catch (IOException | RuntimeException e) {
-            remote.close();
-            throw e;
-        }
-    }
-
-    private static void wire(ServerBuilder server, WebDavConfig config, FileTree files, StoredIdentities identities)
-            throws IOException {
+        FileTree files = backend.tree();
         ServerEnvironment environment = server.environment();
         DavTree tree = new DavTree(
                 files,
                 new UrlPaths(config.get(WebDavConfig.ROOT)),
-                new FileAccess(files, identities, environment.clock()),
+                backend.access(),
                 new StoredLocks(files, environment.clock()),
                 environment.clock());
         ensureRoot(tree);
@@ -87,7 +53,7 @@ public final class WebDavServer {
         DavHandler handler = new DavHandler(
                 tree,
                 new Logins(
-                        identities,
+                        backend.identities(),
                         config.get(WebDavConfig.HTTPS).isPresent(),
                         config.get(WebDavConfig.ACCEPTS_PLAIN_LOGINS),
                         config.get(WebDavConfig.PROXIES)),

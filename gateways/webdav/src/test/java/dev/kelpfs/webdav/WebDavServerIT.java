@@ -64,8 +64,8 @@ class WebDavServerIT {
                 .add(ClusterBuilder.master(directory.resolve("master"), identity()))
                 .add(ClusterBuilder.volumeServer(Files.createDirectory(directory.resolve("data")), identity()))
                 .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
-                .add(context -> WebDavServer.start(
-                        new WebDavConfig(LOOPBACK, Identities.NONE), context.files(), context.environment()))
+                .add(context -> WebDavServer.of(new WebDavConfig(LOOPBACK, Identities.NONE))
+                        .start(context.files(), context.environment()))
                 .start();
         port = cluster.members().getLast().address().httpPort();
     }

@@ -88,7 +88,7 @@ class ModuleDependenciesTest {
                             "filesystem",
                             "master",
                             "volume")),
-            Map.entry("identity", Set.of("core", "wire", "content", "entry", "fs", "filesystem")),
+            Map.entry("identity", Set.of("core", "wire", "content", "serving", "entry", "fs", "filesystem")),
             Map.entry(
                     "s3",
                     Set.of(
@@ -139,7 +139,6 @@ class ModuleDependenciesTest {
                             "nio",
                             "chunks",
                             "filerclient",
-                            "filesystem",
                             "identity")),
             Map.entry("sync", Set.of("core", "wire", "disk", "client", "entry", "chunks", "filerclient", "remote")),
             Map.entry(

@@ -6,7 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.ByteArrayInputStream;
@@ -58,7 +58,7 @@ public final class HostKeys {
      * Returns the host keys shared by all servers, which are stored in the filer and created on first startup. Each
      * line of the file holds the algorithm and the Base64-encoded private and public keys.
      */
-    public static List<KeyPair> stored(FileTree files, InstantSource clock) throws IOException {
+    public static List<KeyPair> stored(FileApi files, InstantSource clock) throws IOException {
         try {
             Optional<Entry> known = files.find(FILE);
             Entry file = known.isPresent()
@@ -76,7 +76,7 @@ public final class HostKeys {
         }
     }
 
-    private static Entry create(FileTree files, long now) throws IOException, GeneralSecurityException {
+    private static Entry create(FileApi files, long now) throws IOException, GeneralSecurityException {
         StringBuilder text = new StringBuilder();
         // Also generate an EC key, because some clients do not support Ed25519.
         for (String algorithm : List.of("Ed25519", "EC")) {

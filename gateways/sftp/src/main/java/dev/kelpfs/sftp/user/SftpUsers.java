@@ -8,6 +8,7 @@ import dev.kelpfs.identity.FileAccess.Caller;
 import dev.kelpfs.identity.Identities.KeyHolder;
 import dev.kelpfs.identity.Identity;
 import dev.kelpfs.identity.stored.StoredIdentities;
+import dev.kelpfs.nio.FilePermissions;
 import dev.kelpfs.nio.FileUser;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -27,6 +28,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class SftpUsers {
     private static final Logger LOG = LoggerFactory.getLogger(SftpUsers.class);
+
+    private static final FilePermissions REVOKED = (use, path) -> false;
 
     private final Source source;
     private final StoredIdentities identities;
@@ -90,9 +93,10 @@ public final class SftpUsers {
                 EntryPath.ROOT,
                 0,
                 0,
-                new CurrentPermissions(() -> byAccessKey(name, password)
-                        .map(identity -> new IdentityPermissions(
-                                access, new Caller(identity, false, address, true, header -> Optional.empty()))))));
+                () -> byAccessKey(name, password)
+                        .<FilePermissions>map(identity -> new IdentityPermissions(
+                                access, new Caller(identity, false, address, true, header -> Optional.empty())))
+                        .orElse(REVOKED)));
     }
 
     private Optional<Identity> byAccessKey(String id, String secret) {
@@ -111,8 +115,9 @@ public final class SftpUsers {
                 user.home(),
                 user.uid(),
                 user.gid(),
-                new CurrentPermissions(
-                        () -> file.find(user.name()).map(now -> now.user().permissions())));
+                () -> file.find(user.name())
+                        .map(now -> now.user().permissions())
+                        .orElse(REVOKED));
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.kelpfs.sftp.user;
 
 import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.nio.FilePermissions;
 import dev.kelpfs.nio.FileUser;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -63,13 +64,14 @@ public final class UsersFile {
             Map<String, List<String>> permissions = new LinkedHashMap<>();
             user.path("Permissions").forEachEntry((path, names) -> permissions.put(path, texts(names)));
             String home = text(user, "HomeDir");
+            FilePermissions parsed = PathPermissions.parse(permissions);
             return new Account(
                     new FileUser(
                             name,
                             home.isEmpty() ? HOMES.child(name) : EntryPath.parse(home),
                             (int) user.path("Uid").longValue(0),
                             (int) user.path("Gid").longValue(0),
-                            PathPermissions.parse(permissions)),
+                            () -> parsed),
                     text(user, "Password"),
                     texts(user.path("PublicKeys")));
         } catch (IllegalArgumentException e) {

@@ -3,6 +3,7 @@ package dev.kelpfs.cli.server;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.cluster.ServerFactory;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.identity.stored.FileGateway;
 import java.util.List;
 import java.util.function.Function;
 
@@ -19,6 +20,14 @@ record Gateway(String kind, String role, ServerFactory local, Function<List<Serv
             "filer",
             "localhost:8888",
             "filers that share a namespace, such as a:8888,b:8888; the first to respond is used");
+
+    Gateway(String role, FileGateway gateway) {
+        this(
+                gateway.kind(),
+                role,
+                context -> gateway.start(context.files(), context.environment()),
+                filers -> context -> gateway.start(filers, context.environment()));
+    }
 
     /** Returns the gateway for the in-process filer, which must be started first. */
     Component beside(StandbyFiler filer) {

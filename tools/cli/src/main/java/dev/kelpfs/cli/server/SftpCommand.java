@@ -65,11 +65,7 @@ public final class SftpCommand {
             throws StartException {
         SftpConfig config = ServerSetup.read(new SftpConfig(server, identities), flags)
                 .with(SftpConfig.HOST_KEYS, hostKeys(flags, setup.context()));
-        return new Gateway(
-                "SFTP server",
-                ROLE,
-                context -> SftpServer.start(config, context.files(), context.environment()),
-                filers -> context -> SftpServer.start(config, filers, context.environment()));
+        return new Gateway(ROLE, SftpServer.of(config));
     }
 
     private static List<HostKeyFile> hostKeys(SettingSource flags, ProcessContext context) throws StartException {

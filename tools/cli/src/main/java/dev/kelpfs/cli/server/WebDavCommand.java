@@ -47,10 +47,6 @@ public final class WebDavCommand {
 
     static Gateway gateway(SettingSource flags, ServerSettings server, Identities identities) throws StartException {
         WebDavConfig config = ServerSetup.read(new WebDavConfig(server, identities), flags);
-        return new Gateway(
-                "WebDAV server",
-                ROLE,
-                context -> WebDavServer.start(config, context.files(), context.environment()),
-                filers -> context -> WebDavServer.start(config, filers, context.environment()));
+        return new Gateway(ROLE, WebDavServer.of(config));
     }
 }

@@ -150,7 +150,7 @@ class PowerLossIT {
     private static void uploadBySftp(PowerLossRun run, byte[] content) throws IOException {
         SftpConfig config = new SftpConfig(ClusterBuilder.LOOPBACK, Stack.IDENTITIES);
         Member server = run.stack()
-                .add(context -> SftpServer.start(config, List.of(run.stack().filer()), context.environment()));
+                .add(context -> SftpServer.of(config).start(List.of(run.stack().filer()), context.environment()));
         try (SshClient ssh = SshClient.setUpDefaultClient()) {
             ssh.setServerKeyVerifier(AcceptAllServerKeyVerifier.INSTANCE);
             ssh.start();

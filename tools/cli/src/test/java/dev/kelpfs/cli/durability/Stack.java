@@ -136,8 +136,8 @@ final class Stack implements AutoCloseable {
         WebDavConfig config = new WebDavConfig(LOOPBACK, IDENTITIES);
         if (webDav.isEmpty())
             webDav = Optional.of(add(context -> layout.hasLocalGateways()
-                    ? WebDavServer.start(config, context.files(), context.environment())
-                    : WebDavServer.start(config, List.of(filer()), context.environment())));
+                    ? WebDavServer.of(config).start(context.files(), context.environment())
+                    : WebDavServer.of(config).start(List.of(filer()), context.environment())));
         return webDav.get().address();
     }
 

@@ -67,10 +67,10 @@ final class AllProtocolsCluster implements AutoCloseable {
         open(new S3Adapter("S3", embedded.address().httpPort()));
         open(new S3Adapter("S3 remote", standalone.address().httpPort()));
         Member dav = cluster.add(context ->
-                WebDavServer.start(new WebDavConfig(LOOPBACK, identities), context.files(), context.environment()));
+                WebDavServer.of(new WebDavConfig(LOOPBACK, identities)).start(context.files(), context.environment()));
         open(new WebDavAdapter(dav.address().httpPort()));
-        Member sftp = cluster.add(context -> SftpServer.start(
-                new SftpConfig(LOOPBACK, identities), List.of(cluster.filer()), context.environment()));
+        Member sftp = cluster.add(context -> SftpServer.of(new SftpConfig(LOOPBACK, identities))
+                .start(List.of(cluster.filer()), context.environment()));
         open(new SftpAdapter(sftp.address().httpPort()));
         if (MountAdapter.isAvailable())
             open(new MountAdapter(filer, directory.resolve("mounted"), directory.resolve("unstored")));

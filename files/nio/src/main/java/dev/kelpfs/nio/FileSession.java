@@ -171,7 +171,7 @@ final class FileSession {
             if (shared.path().isIn(directory) && shared.file.hasChanges())
                 changed.put(name, shared.attributes().toBuilder().setName(name).build());
         }
-        FilePermissions permissions = user.permissions().snapshot();
+        FilePermissions permissions = user.permissions();
         Listing stored = files.list(directory);
         return () -> {
             while (stored.hasNext()) {

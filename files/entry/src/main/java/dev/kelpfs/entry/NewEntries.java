@@ -1,6 +1,5 @@
-package dev.kelpfs.fs;
+package dev.kelpfs.entry;
 
-import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.time.Instant;

@@ -17,11 +17,6 @@ public interface FilePermissions {
 
     boolean allow(Use use, EntryPath path);
 
-    /** Returns the permissions as of now, for an operation that checks many files. */
-    default FilePermissions snapshot() {
-        return this;
-    }
-
     /**
      * Like {@link #allow}, but for a whole directory tree. If {@link #needsPerFileCheck} returns true, each file must
      * still be checked individually.
