@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.ec;
 
+import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.storage.files.VolumeName;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class EcFileSearch {
     List<VolumeName> names() throws IOException {
         TreeMap<String, VolumeName> names = new TreeMap<>();
         for (EcDirectory directory : directories) {
-            for (String file : disk.list(directory.data())) {
+            for (String file : list(disk, directory.data())) {
                 int dot = Math.max(0, file.lastIndexOf('.'));
                 if (!file.endsWith(".ecx")
                         && EcFiles.shardNumber(file.substring(dot)).isEmpty()) continue;
@@ -51,7 +52,7 @@ final class EcFileSearch {
         boolean plain = false;
         boolean markedEncoded = false;
         for (EcDirectory directory : directories) {
-            EcFiles files = files(name, directory);
+            EcFiles files = directory.files(name);
             plain |= size(directory.data().resolve(name + ".dat")) > SUPERBLOCK_BYTES;
             markedEncoded |= EcParameters.read(disk, List.of(files.vif())).encodeEpochNanos() != 0;
         }
@@ -66,8 +67,8 @@ final class EcFileSearch {
         List<Found> found = new ArrayList<>();
         int seen = 0;
         for (EcDirectory directory : directories) {
-            EcFiles files = files(name, directory);
-            Set<String> present = Set.copyOf(disk.list(directory.data()));
+            EcFiles files = directory.files(name);
+            Set<String> present = Set.copyOf(list(disk, directory.data()));
             for (int number : ShardBits.numbers(shardBits & ~seen)) {
                 Path path = files.shard(number);
                 if (!present.contains(path.getFileName().toString()) || size(path) == 0) continue;
@@ -85,8 +86,14 @@ final class EcFileSearch {
      */
     Path index(VolumeName name) throws IOException {
         Path empty = null;
-        for (EcDirectory directory : directories) {
-            for (Path path : files(name, directory).indexes()) {
+// A disk that was offline may have the index of an earlier encoder run.
+List<EcDirectory> latestFirst = new ArrayList<>();
+for (EcDirectory directory : directories) {
+ if (isOfLatestRun(directory.files(name))) latestFirst.add(directory);
+}
+latestFirst.addAll(directories);
+for (EcDirectory directory : latestFirst) {
+            for (Path path : directory.files(name).indexes()) {
                 long bytes = size(path);
                 if (bytes > 0) return path;
                 if (bytes == 0 && empty == null) empty = path;
@@ -99,7 +106,7 @@ final class EcFileSearch {
 
     boolean hasIndex(VolumeName name) throws IOException {
         for (EcDirectory directory : directories) {
-            for (Path path : files(name, directory).indexes()) {
+            for (Path path : directory.files(name).indexes()) {
                 if (disk.exists(path)) return true;
             }
         }
@@ -108,15 +115,44 @@ final class EcFileSearch {
 
     /** Returns the parameters of the latest encoder run, from the info files. */
     EcParameters parameters(VolumeName name) throws IOException {
-        EcParameters latest = EcParameters.read(disk, List.of());
-        for (EcDirectory directory : directories) {
-            EcParameters found =
-                    EcParameters.read(disk, List.of(files(name, directory).vif()));
-            if (found.encodeEpochNanos() > latest.encodeEpochNanos()
-                    || (found.datBytes() > 0 && latest.datBytes() == 0)) latest = found;
-        }
-        return latest;
-    }
+ return parameters(latest(name));
+}
+
+/** Returns the directory whose info file describes the latest encoder run. */
+EcFiles latest(VolumeName name) throws IOException {
+ EcFiles latest = directories.getFirst().files(name);
+ for (EcDirectory directory : directories) {
+   EcParameters known = parameters(latest);
+   EcParameters found = parameters(directory.files(name));
+   if (found.encodeEpochNanos() > known.encodeEpochNanos() || (found.datBytes() > 0 && known.datBytes() == 0)) latest = directory.files(name);
+ }
+ return latest;
+}
+
+/** Returns whether a directory's info file is as recent as any other on this server. */
+boolean isOfLatestRun(EcFiles files) throws IOException {
+ EcParameters own = parameters(files);
+ EcParameters latest = parameters(files.name());
+ return own.encodeEpochNanos() == latest.encodeEpochNanos() && own.datBytes() == latest.datBytes();
+}
+
+private EcParameters parameters(EcFiles files) throws IOException {
+ try {
+   return EcParameters.read(disk, List.of(files.vif()));
+ } catch (DeviceErrorException e) {
+   if (directories.size() == 1) throw e;
+   return EcParameters.read(disk, List.of());
+ }
+}
+
+/** Lists a directory. A lost or failed disk counts as empty, so that the other disks remain usable. */
+static List<String> list(Disk disk, Path directory) throws IOException {
+ try {
+   return disk.list(directory);
+ } catch (NoSuchFileException | DeviceErrorException e) {
+   return List.of();
+ }
+}
 
     /**
      * Returns the directory for a volume's new shards: the directory that already holds its shards, or else the
@@ -126,17 +162,22 @@ final class EcFileSearch {
         EcDirectory best = directories.getFirst();
         long maxFree = -1;
         for (EcDirectory directory : directories) {
-            if (disk.exists(files(name, directory).ecx())) return directory;
-            long free = disk.space(directory.data()).freeBytes();
+            if (disk.exists(directory.files(name).ecx())) return directory;
+            long free = freeBytes(directory);
             if (free > maxFree) best = directory;
             maxFree = Math.max(maxFree, free);
         }
         return best;
     }
 
-    private static EcFiles files(VolumeName name, EcDirectory directory) {
-        return new EcFiles(name, directory.data(), directory.index());
-    }
+    /** Returns the free space of a directory, or -1 if its disk is lost or has failed. */
+long freeBytes(EcDirectory directory) throws IOException {
+ try {
+   return disk.isDirectory(directory.data()) ? disk.space(directory.data()).freeBytes() : -1;
+ } catch (DeviceErrorException e) {
+   return -1;
+ }
+}
 
     /** Returns a file's size, or -1 if it does not exist. */
     private long size(Path path) throws IOException {

@@ -1,5 +1,7 @@
 package dev.kelpfs.storage.ec;
 
+import java.util.Set;
+import java.util.Map;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.disk.Disk;
 import java.io.IOException;
@@ -52,6 +54,8 @@ final class EcRebuild {
     /**
      * Rebuilds shards.
      *
+     * @param target the directory of the checksums, and of the shards that replace corrupt ones
+     * @param places the directories of the requested shards
      * @param fromBits the readable shards
      * @param requestedBits the shards to write
      * @param replaceable the subset of {@code fromBits} to rebuild if found corrupt
@@ -59,7 +63,7 @@ final class EcRebuild {
      * @throws IOException if too few shards are intact, on a disk error, or on cancellation; nothing is written in that
      *     case
      */
-    int run(EcFiles target, int fromBits, int requestedBits, int replaceable) throws IOException {
+    int run(EcFiles target, Map<Integer, EcFiles> places, int fromBits, int requestedBits, int replaceable) throws IOException {
         int from = fromBits;
         int requested = requestedBits;
         while (requested != 0) {
@@ -67,7 +71,7 @@ final class EcRebuild {
                 throw new IOException("volume " + target.name() + " has only " + Integer.bitCount(from)
                         + " intact shards, but a rebuild needs " + ratio.data());
             }
-            int corrupt = write(target, lowest(from, ratio.data()), requested);
+            int corrupt = write(target, places, lowest(from, ratio.data()), requested);
             if (corrupt == 0) return requested;
             LOG.warn(
                     "ignoring corrupt shards {} of volume {}",
@@ -90,7 +94,7 @@ final class EcRebuild {
      *
      * @return a bit mask of the corrupt input shards; nothing is written if there are any
      */
-    private int write(EcFiles target, int fromBits, int requestedBits) throws IOException {
+    private int write(EcFiles target, Map<Integer, EcFiles> places, int fromBits, int requestedBits) throws IOException {
         int[] from = ShardBits.numbers(fromBits);
         int[] requested = ShardBits.numbers(requestedBits);
         int blockBytes = expected.map(ShardChecksums::blockBytes).orElse(ShardChecksums.BLOCK_BYTES);
@@ -99,7 +103,7 @@ final class EcRebuild {
         List<ShardWriter> writers = new ArrayList<>();
         try {
             for (int number : requested)
-                writers.add(new ShardWriter(disk, target.shard(number), layout.shardBytes(), blockBytes));
+                writers.add(new ShardWriter(disk, places.getOrDefault(number, target).shard(number), layout.shardBytes(), blockBytes));
             byte[][] inputs = new byte[from.length][WINDOW_BYTES];
             byte[][] outputs = new byte[requested.length][WINDOW_BYTES];
             for (long at = 0; at < layout.shardBytes(); at += WINDOW_BYTES) {
@@ -117,8 +121,10 @@ final class EcRebuild {
             for (int i = 0; i < from.length; i++) {
                 if (!isExpected(from[i], read[i].all())) corrupt |= 1 << from[i];
             }
-            if (corrupt == 0) install(target, requested, writers);
-            return corrupt;
+            if (corrupt != 0) return corrupt;
+install(target, requested, writers);
+for (EcFiles place : Set.copyOf(places.values())) disk.syncDirectory(place.data());
+return 0;
         } finally {
             for (ShardWriter writer : writers) writer.close();
         }

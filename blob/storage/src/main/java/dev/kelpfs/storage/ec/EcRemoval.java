@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.ec;
 
+import java.util.ArrayList;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.storage.files.VolumeName;
 import java.io.IOException;
@@ -24,12 +25,14 @@ final class EcRemoval {
 
     void remove(VolumeName name, int shardBits) throws IOException {
         boolean shardsRemain = false;
-        for (EcDirectory directory : directories)
-            shardsRemain |= removeShards(new EcFiles(name, directory.data(), directory.index()), shardBits);
+        List<EcFiles> reachable = new ArrayList<>();
+for (EcDirectory directory : directories) {
+ if (!EcFileSearch.list(disk, directory.data()).isEmpty()) reachable.add(directory.files(name));
+}
+for (EcFiles files : reachable) shardsRemain |= removeShards(files, shardBits);
         // Remaining shards on other disks may still use this directory's index and journal.
         if (shardsRemain) return;
-        for (EcDirectory directory : directories)
-            removeAuxiliaryFiles(new EcFiles(name, directory.data(), directory.index()));
+        for (EcFiles files : reachable) removeAuxiliaryFiles(files);
     }
 
     /**

@@ -44,7 +44,7 @@ public final class EcStore implements AutoCloseable {
         this.environment = environment;
         this.directories = List.copyOf(directories);
         this.search = new EcFileSearch(environment.disk(), this.directories);
-        this.shardDirectories = new ShardDirectories(environment.disk(), this.directories, search);
+        this.shardDirectories = new ShardDirectories( this.directories, search);
     }
 
     /**
@@ -56,13 +56,19 @@ public final class EcStore implements AutoCloseable {
         Map<VolumeName, String> rejected = new HashMap<>();
         for (VolumeName name : search.names()) {
             try {
-                if (search.isEncoded(name) && mount(name, -1) == 0)
-                    rejected.put(name, NOT_SERVED + "no shard has the expected length");
+                if (search.isEncoded(name) && mountShards(name, -1) == 0) rejected.put(name, NOT_SERVED + "no shard has the expected length");
             } catch (IOException e) {
                 rejected.put(name, NOT_SERVED + e.getMessage());
             }
         }
-        if (!mounted.isEmpty()) LOG.info("mounted shards of {} erasure-coded volumes", mounted.size());
+        for (EcVolume volume : mounted.values()) {
+ try {
+  new IndexCopies(environment.disk(), search).complete(volume);
+ } catch (IOException e) {
+  LOG.warn("failed to copy the index of {} to all disks that hold its shards: {}", volume, e.getMessage());
+ }
+}
+if (!mounted.isEmpty()) LOG.info("mounted shards of {} erasure-coded volumes", mounted.size());
         return rejected;
     }
 
@@ -86,13 +92,20 @@ public final class EcStore implements AutoCloseable {
     }
 
     /**
-     * Mounts shards from their files.
+     * Mounts shards from their files, and copies the index and the volume info to every disk that holds one.
      *
      * @param shardBits the shards to mount; shards that are not on disk are ignored
      * @return the shards that are now mounted
      * @throws IOException if there is no index, or on a disk error
      */
     public synchronized int mount(VolumeName name, int shardBits) throws IOException {
+ int bits = mountShards(name, shardBits);
+ EcVolume volume = mounted.get(name.id());
+ if (volume != null) new IndexCopies(environment.disk(), search).complete(volume);
+ return bits;
+}
+
+private int mountShards(VolumeName name, int shardBits) throws IOException {
         unmount(name.id(), vanished(name.id()) & shardBits);
         EcVolume volume = mounted.get(name.id());
         if (volume != null && !volume.name().equals(name)) {
@@ -205,15 +218,12 @@ public final class EcStore implements AutoCloseable {
                 .filter(directory -> directory.data().equals(volume.files().dataDirectory()))
                 .findFirst()
                 .orElseThrow();
-        Map<Integer, EcFiles> shards = new HashMap<>();
-        shardDirectories.spread(name, main, ratio.allBits()).forEach((directory, bits) -> {
-            for (int number : ShardBits.numbers(bits)) shards.put(number, files(name, directory));
-        });
+        Map<Integer, EcFiles> shards = shardDirectories.places(name, main.data(), ratio.allBits());
         long now = epochNanos();
         boolean done = false;
         try {
             new EcEncoder(environment.disk(), environment.blocks(), ratio, cancelled)
-                    .encode(volume, files(name, main), shards, now, environment.random());
+                    .encode(volume, main.files(name), shards, now, environment.random());
             done = true;
         } finally {
             if (!done) remove(name, -1);
@@ -258,7 +268,7 @@ public final class EcStore implements AutoCloseable {
             Optional<Volume> plain,
             EcFileSource source)
             throws IOException {
-        EcFiles files = files(name, directory);
+        EcFiles files = directory.files(name);
         EcReceiver receiver = new EcReceiver(environment.disk(), files, source);
         if (kinds.contains(EcFileKind.INFO)) {
             receiver.info(plain.filter(volume -> volume.files().dataDirectory().equals(directory.data())));
@@ -277,7 +287,7 @@ public final class EcStore implements AutoCloseable {
      * @throws IOException if the deletion journal cannot be copied, or on a disk error
      */
     public void receiveDeletions(EcVolume volume, EcFileSource source) throws IOException {
-        EcFiles files = files(volume.name(), search.directoryForNewShards(volume.name()));
+        EcFiles files = search.directoryForNewShards(volume.name()).files(volume.name());
         EcReceiver receiver = new EcReceiver(environment.disk(), files, source);
         long[] keys = Arrays.stream(receiver.deletions())
                 .filter(key -> !volume.journal().contains(key))
@@ -291,9 +301,7 @@ public final class EcStore implements AutoCloseable {
         }
     }
 
-    private static EcFiles files(VolumeName name, EcDirectory directory) {
-        return new EcFiles(name, directory.data(), directory.index());
-    }
+    
 
     private synchronized void delete(EcFiles files, long[] keys) throws IOException {
         EcVolume volume = mounted.get(files.name().id());
@@ -322,7 +330,7 @@ public final class EcStore implements AutoCloseable {
 
     /**
      * Rebuilds the shards that this server lacks from its local shards, whether or not they are mounted. The new shards
-     * are written to the directory with the most shards.
+     * are written to the directories with the fewest shards.
      *
      * @param ignoresChecksums whether to rebuild even if checksums do not match or the checksum file is corrupt
      * @return the rebuilt shards, which are not mounted; 0 if this server has no index
@@ -340,7 +348,7 @@ public final class EcStore implements AutoCloseable {
             StripeLayout layout = parameters.layout(shards.shardBytes(), environment.blocks());
             int missing = ShardBits.first(parameters.ratio().total()) & ~shards.bits();
             return new EcRebuild(environment.disk(), parameters.ratio(), layout, expected, shards, cancelled)
-                    .run(target, shards.bits(), missing, shards.bitsIn(target));
+                    .run(target, shardDirectories.places(name, target.data(), missing), shards.bits(), missing, shards.bitsIn(target));
         }
     }
 

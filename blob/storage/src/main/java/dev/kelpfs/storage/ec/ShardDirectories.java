@@ -1,5 +1,6 @@
 package dev.kelpfs.storage.ec;
 
+import java.nio.file.Path;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.storage.files.VolumeName;
 import java.io.IOException;
@@ -17,18 +18,28 @@ final class ShardDirectories {
     /** A disk is only eligible for shards if it has at least half as much free space as the main disk. */
     private static final int MIN_SPACE_DIVISOR = 2;
 
-    private final Disk disk;
+    
     private final List<EcDirectory> directories;
     private final EcFileSearch search;
 
-    ShardDirectories(Disk disk, List<EcDirectory> directories, EcFileSearch search) {
-        this.disk = disk;
+    ShardDirectories(List<EcDirectory> directories, EcFileSearch search) {
+        
         this.directories = directories;
         this.search = search;
     }
 
-    /**
-     * Distributes new shards evenly across the disks, taking existing shards into account.
+    /** Like {@link #spread}, but returns the files for each shard number. */
+Map<Integer, EcFiles> places(VolumeName name, Path main, int shardBits) throws IOException {
+ EcDirectory first = directories.stream().filter(directory -> directory.data().equals(main)).findFirst().orElseThrow();
+ Map<Integer, EcFiles> places = new HashMap<>();
+ spread(name, first, shardBits).forEach((directory, bits) -> {
+   for (int number : ShardBits.numbers(bits)) places.put(number, directory.files(name));
+ });
+ return places;
+}
+
+/**
+ * Distributes new shards evenly across the disks, taking existing shards into account.
      *
      * @param main the directory that holds or will hold the volume's index; only directories of the same disk type are
      *     used
@@ -36,11 +47,11 @@ final class ShardDirectories {
      */
     Map<EcDirectory, Integer> spread(VolumeName name, EcDirectory main, int shardBits) throws IOException {
         Map<EcDirectory, Integer> counts = new LinkedHashMap<>();
-        long minFreeBytes = disk.space(main.data()).freeBytes() / MIN_SPACE_DIVISOR;
+        long minFreeBytes = Math.max(0, search.freeBytes(main)) / MIN_SPACE_DIVISOR;
         for (EcDirectory directory : directories) {
             boolean isEligible = directory.equals(main)
                     || (directory.diskType().equals(main.diskType())
-                            && disk.space(directory.data()).freeBytes() >= minFreeBytes);
+                            && search.freeBytes(directory) >= minFreeBytes);
             if (isEligible) counts.put(directory, 0);
         }
         for (EcFileSearch.Found found : search.shards(name, ~shardBits)) {

@@ -1,5 +1,8 @@
 package dev.kelpfs.storage.ec;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
@@ -31,7 +34,13 @@ final class ShardIndex implements Closeable {
     private static final ArrayBlockingQueue<ByteBuffer> SPARE_BUFFERS = new ArrayBlockingQueue<>(MAX_SPARE_BUFFERS);
 
     private final Path path;
-    private final DiskFile file;
+    
+/** The open copies of the index, on different disks. */
+private final Map<Path, DiskFile> copies = new ConcurrentHashMap<>();
+
+/** The copy that is read, until it fails. */
+private volatile DiskFile file;
+
     private final long rows;
 
     /** The first key of each page, or 0 (not a valid key) if the page has not been read yet. */
@@ -39,7 +48,7 @@ final class ShardIndex implements Closeable {
 
     private ShardIndex(Path path, DiskFile file, long rows) {
         this.path = path;
-        this.file = file;
+        this.file = file; this.copies.put(path, file);
         this.rows = rows;
         this.firstKeys = new AtomicLongArray((int) Math.ceilDiv(rows, PAGE_ROWS));
     }
@@ -66,7 +75,18 @@ final class ShardIndex implements Closeable {
         }
     }
 
-    Path path() {
+    /** Returns whether the file at this path is one of the open copies. */
+boolean uses(Path copy) { return copies.containsKey(copy); }
+
+/** Adds an identical file to read if the others fail. Must not be called concurrently. */
+void addCopy(Disk disk, Path copy) throws IOException {
+ if (uses(copy)) return;
+ DiskFile opened = disk.open(copy, Open.READ);
+ if (opened.size() == rows * IndexRow.BYTES) copies.put(copy, opened);
+ else opened.close();
+}
+
+Path path() {
         return path;
     }
 
@@ -138,12 +158,30 @@ final class ShardIndex implements Closeable {
      * @return false if a non-blocking read would have to wait
      */
     private boolean load(int number, ByteBuffer page, boolean nonBlocking) throws IOException {
+ try {
+   return load(file, number, page, nonBlocking);
+ } catch (DeviceErrorException failure) {
+   if (nonBlocking) return false;
+   for (DiskFile copy : copies.values()) {
+     try {
+       load(copy, number, page, false);
+       file = copy;
+       return true;
+     } catch (DeviceErrorException e) {
+       failure.addSuppressed(e);
+     }
+   }
+   throw failure;
+ }
+}
+
+private boolean load(DiskFile copy, int number, ByteBuffer page, boolean nonBlocking) throws IOException {
         long offset = (long) number * PAGE_BYTES;
         page.clear().limit((int) Math.min(PAGE_BYTES, rows * IndexRow.BYTES - offset));
         while (page.hasRemaining()) {
             int got = nonBlocking
-                    ? file.readNow(page, offset + page.position())
-                    : file.read(page, offset + page.position());
+                    ? copy.readNow(page, offset + page.position())
+                    : copy.read(page, offset + page.position());
             if (got == DiskFile.WOULD_BLOCK) return false;
             if (got < 0) throw new IOException(path + " was truncated at offset " + (offset + page.position()));
             if (got == 0 && nonBlocking) return false;
@@ -159,7 +197,5 @@ final class ShardIndex implements Closeable {
     }
 
     @Override
-    public void close() throws IOException {
-        file.close();
-    }
+    public void close() throws IOException { for (DiskFile copy : copies.values()) copy.close(); }
 }
