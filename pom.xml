@@ -30,13 +30,13 @@
     <module>base/image</module>
     <module>base/rpc</module>
     <module>base/serving</module>
+    <module>base/remote</module>
     <module>blob/client</module>
     <module>files/entry</module>
     <module>files/chunks</module>
     <module>files/filer-client</module>
     <module>files/fs</module>
     <module>files/nio</module>
-    <module>files/remote</module>
     <module>files/remote-clouds</module>
     <module>files/store-redis</module>
     <module>files/store-cassandra</module>

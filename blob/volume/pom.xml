@@ -22,6 +22,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-image</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-rpc</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-serving</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-remote</artifactId></dependency>
     <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId></dependency>
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -160,6 +160,7 @@ enum RpcPermissions {
               ChangeRepairs always
               UpdateFilerGroup always
               PruneCollection always
+              ListHolders
             kelp_pb.Entries
               Modify large
               Store large

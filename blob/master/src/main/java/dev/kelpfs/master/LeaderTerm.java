@@ -21,6 +21,7 @@ import dev.kelpfs.master.topology.VolumeLocator;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.AccessControl;
 import dev.kelpfs.wire.master.GetMasterConfigurationResponse;
+import dev.kelpfs.wire.master.StorageBackend;
 import io.grpc.ServerServiceDefinition;
 import java.time.InstantSource;
 import java.util.List;
@@ -154,6 +155,13 @@ final class LeaderTerm implements AutoCloseable {
                         config.get(MasterConfig.DEFAULT_REPLICATION).toString())
                 .setVolumeSizeLimitMB(config.get(MasterConfig.VOLUME_SIZE_LIMIT_MIB))
                 .setVolumePreallocate(config.get(MasterConfig.PREALLOCATES_VOLUMES))
+                .addAllStorageBackends(config.get(MasterConfig.TIER_BACKENDS).stream()
+                        .map(backend -> StorageBackend.newBuilder()
+                                .setType(backend.type())
+                                .setId(backend.id())
+                                .putAllProperties(backend.properties())
+                                .build())
+                        .toList())
                 .setMaintenanceScripts(config.get(MasterConfig.SCRIPTS))
                 .setMaintenanceSleepMinutes(config.get(MasterConfig.SCRIPT_MINUTES))
                 .build();

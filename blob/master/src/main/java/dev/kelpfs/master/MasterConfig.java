@@ -10,6 +10,7 @@ import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.KnownKey;
+import dev.kelpfs.core.config.TierBackend;
 import dev.kelpfs.core.tls.TlsSettings;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.Setting;
@@ -41,6 +42,7 @@ public final class MasterConfig extends ServerConfig<MasterConfig> {
     /** The keys of {@code master.toml}, and the {@code security.toml} keys that a master reads. */
     public static final List<KnownKey> KEYS = Stream.of(
                     TlsSettings.keysOf("master"),
+                    TierBackend.KEYS,
                     KnownKey.read("master", "mdir"),
                     KnownKey.read("master.sequencer", "type", "sequencer_snowflake_id"),
                     KnownKey.read(
@@ -141,6 +143,10 @@ public final class MasterConfig extends ServerConfig<MasterConfig> {
             count(source, "master.sequencer.sequencer_snowflake_id", 0)));
 
     public static final Setting<GrowthSettings> GROWTH = TABLE.of(MasterConfig::growth);
+
+    /** The backends for tiered volumes, which volume servers fetch from the masters. */
+    public static final Setting<List<TierBackend>> TIER_BACKENDS =
+            TABLE.of(source -> TierBackend.read(source.configuration()));
 
     /** Shell commands that the leader's process runs periodically; empty for none. */
     public static final Setting<String> SCRIPTS =

@@ -10,6 +10,7 @@ import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.Routes;
 import dev.kelpfs.master.follower.FailedWriteForwarder;
@@ -28,6 +29,7 @@ import dev.kelpfs.master.registry.StandbyTopology;
 import dev.kelpfs.master.rpc.FollowerService;
 import dev.kelpfs.master.rpc.GrpcResponses;
 import dev.kelpfs.master.rpc.HealthResponse;
+import dev.kelpfs.master.rpc.HoldersResponse;
 import dev.kelpfs.master.rpc.MembershipService;
 import dev.kelpfs.master.topology.FaultyDiskReport;
 import dev.kelpfs.master.topology.TopologySettings;
@@ -41,6 +43,7 @@ import dev.kelpfs.wire.kelp.FilerGroupRecord;
 import dev.kelpfs.wire.kelp.ForgetServerRequest;
 import dev.kelpfs.wire.kelp.HealthRequest;
 import dev.kelpfs.wire.kelp.LeaderView;
+import dev.kelpfs.wire.kelp.VolumeHolders;
 import io.grpc.BindableService;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -266,6 +269,13 @@ final class MasterEndpoints {
         @Override
         public void pruneCollection(String collection) throws IOException, InterruptedException {
             leading().collections.prune(collection);
+        }
+
+        @Override
+        public VolumeHolders holders(int volumeId) throws IOException {
+            ClusterController leader = leading();
+            VolumeId volume = new VolumeId(volumeId);
+            return HoldersResponse.of(leader.topology, volume, leader.holders(volume));
         }
     }
 

@@ -16,6 +16,7 @@ import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.files.VolumeRejectedException;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.SyncPoints;
+import dev.kelpfs.storage.volume.TierPendingException;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeContext;
 import dev.kelpfs.storage.volume.VolumeOpener;
@@ -109,7 +110,8 @@ final class DataDirectory {
                 minDurability,
                 seeds,
                 this::onOutOfSpace,
-                SyncPoints.open(disk, options.path()));
+                SyncPoints.open(disk, options.path()),
+                environment.tier());
     }
 
     /** Opens and locks the directory. Call {@link #loadNew} to load its volumes. */
@@ -194,6 +196,8 @@ final class DataDirectory {
             try {
                 if (found.plain().contains(name.toString())) mounted(VolumeOpener.openPlain(context, files(name)));
                 else VolumeOpener.open(context, files(name)).ifPresent(this::mounted);
+            } catch (TierPendingException e) {
+                rejected.put(name, name + ": " + e.getMessage());
             } catch (VolumeRejectedException e) {
                 reject(name, String.valueOf(e.getMessage()));
             } catch (IOException e) {
@@ -309,6 +313,11 @@ final class DataDirectory {
     /** Returns the ids of volumes that have files here but are not served. */
     Set<VolumeId> rejectedIds() {
         return rejected.keySet().stream().map(VolumeName::id).collect(Collectors.toSet());
+    }
+
+    /** Returns why each of those volumes is not served. */
+    Map<VolumeName, String> rejected() {
+        return Map.copyOf(rejected);
     }
 
     Optional<Volume> remove(VolumeId id) {

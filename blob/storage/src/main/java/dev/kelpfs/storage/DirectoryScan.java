@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 record DirectoryScan(
         List<VolumeName> names, List<VolumeName> dataOnly, Set<String> plain, Set<VolumeName> erasureCoded) {
     private static final Pattern SHARD = Pattern.compile("\\.ec(x|[0-9]{2})");
-    private static final Pattern SUFFIX = Pattern.compile("\\.(idx|vif|note|cpc|cpd|cpx|ecx|ec[0-9]{2})");
+    private static final Pattern SUFFIX = Pattern.compile("\\.(idx|vif|note|cpc|cpd|cpx|cpv|ecx|ec[0-9]{2})");
     private static final int SUPERBLOCK_BYTES = 8;
     private static final Set<String> PLAIN = Set.of(".dat", ".idx", ".vif");
 

@@ -189,7 +189,9 @@ public final class Store implements AutoCloseable {
 
     /** Returns the bounded pool of platform threads for work that may block on this volume's disk. */
     public Executor diskExecutor(Volume volume) {
-        return directoryOf(volume).threads();
+        return volume.tierObject().isPresent()
+                ? environment.tier().threads()
+                : directoryOf(volume).threads();
     }
 
     /**
@@ -412,10 +414,23 @@ public final class Store implements AutoCloseable {
         List<VolumeId> deleted = new ArrayList<>();
         for (Volume volume : volumes()) {
             if (!volume.collection().equals(collection)) continue;
-            delete(volume.id(), false);
+            deleteWithObject(volume);
             deleted.add(volume.id());
         }
         return deleted;
+    }
+
+    private void deleteWithObject(Volume volume) throws IOException {
+        delete(volume.id(), false);
+        volume.tierObject()
+                .ifPresent(object -> environment.tier().abandoned(volume.files().name(), object));
+    }
+
+    /** Returns the volumes whose files are present but could not be mounted, with the reasons. Never blocks. */
+    public Map<VolumeName, String> rejected() {
+        Map<VolumeName, String> rejected = new HashMap<>();
+        for (DataDirectory directory : directories) rejected.putAll(directory.rejected());
+        return rejected;
     }
 
     /**
@@ -454,7 +469,7 @@ public final class Store implements AutoCloseable {
             // Re-check the expiry with writes blocked, since a concurrent write would extend it.
             if (!hasExpired.test(volume.stats()) || !volume.unmountIf(hasExpired)) continue;
             log.info("{} has expired (TTL {})", volume, volume.ttl());
-            delete(volume.id(), false);
+            deleteWithObject(volume);
             deleted.add(volume.id());
         }
         deleted.addAll(shards.removeExpired());
@@ -539,7 +554,8 @@ public final class Store implements AutoCloseable {
                 stats.revision(),
                 stats.modifiedEpochSeconds(),
                 directory.options().diskType(),
-                directory.diskId());
+                directory.diskId(),
+                volume.tierObject());
     }
 
     private DataDirectory directoryOf(Volume volume) {

@@ -5,6 +5,8 @@ import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.storage.files.TierObject;
+import java.util.Optional;
 
 /**
  * The status of one volume, as reported in heartbeats.
@@ -15,6 +17,7 @@ import dev.kelpfs.core.VolumeId;
  * @param modifiedEpochSeconds when the data file was last written
  * @param diskId the index of the volume's data directory
  * @param readOnlyReason why the volume is read-only; empty for a writable volume
+ * @param tierObject the object that holds the data file, if the volume is tiered
  */
 public record VolumeReport(
         VolumeId id,
@@ -32,4 +35,5 @@ public record VolumeReport(
         int revision,
         long modifiedEpochSeconds,
         DiskType diskType,
-        int diskId) {}
+        int diskId,
+        Optional<TierObject> tierObject) {}

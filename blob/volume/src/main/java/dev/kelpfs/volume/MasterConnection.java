@@ -1,13 +1,13 @@
 package dev.kelpfs.volume;
 
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.storage.Store;
 import dev.kelpfs.volume.admin.HeartbeatUpdates;
 import dev.kelpfs.volume.heartbeat.HeartbeatEvents;
 import dev.kelpfs.volume.heartbeat.HeartbeatLoop;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
-    private final Store store;
     private final VolumeMetrics metrics;
 
     /** Written once, after the ports that the heartbeat reports have been bound. */
@@ -27,8 +26,10 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
     private volatile String self = "";
     private volatile boolean leaving;
 
-    MasterConnection(Store store, VolumeMetrics metrics) {
-        this.store = store;
+    /** Written once, before the heartbeat starts. */
+    private volatile BiConsumer<Long, Boolean> onSettings = (_, _) -> {};
+
+    MasterConnection(VolumeMetrics metrics) {
         this.metrics = metrics;
     }
 
@@ -40,6 +41,11 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
     void setHeartbeat(String ownAddress, HeartbeatLoop loop) {
         self = ownAddress;
         heartbeat = loop;
+    }
+
+    /** Sets the receiver of the volume size limit and of whether to preallocate. */
+    void onSettings(BiConsumer<Long, Boolean> action) {
+        onSettings = action;
     }
 
     void onAccepted(Runnable action) {
@@ -116,7 +122,7 @@ final class MasterConnection implements HeartbeatUpdates, HeartbeatEvents {
 
     @Override
     public void settings(long volumeSizeLimitBytes, boolean preallocate) {
-        store.volumeSizeLimit(volumeSizeLimitBytes, preallocate);
+        onSettings.accept(volumeSizeLimitBytes, preallocate);
     }
 
     @Override

@@ -5,6 +5,7 @@ import static dev.kelpfs.flags.Setting.parsedBy;
 
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.KnownKey;
+import dev.kelpfs.core.config.TierBackend;
 import dev.kelpfs.core.tls.TlsSettings;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.Setting;
@@ -39,16 +40,6 @@ public final class VolumeServerConfig extends ServerConfig<VolumeServerConfig> {
     public static final List<KnownKey> KEYS = Stream.of(
                     TlsSettings.keysOf("volume"),
                     KnownKey.read("access", "ui"),
-                    KnownKey.ignored(
-                            VOLUME,
-                            "storage.backend.s3.*",
-                            "enabled",
-                            "aws_access_key_id",
-                            "aws_secret_access_key",
-                            "region",
-                            "bucket",
-                            "endpoint",
-                            "storage_class"),
                     KnownKey.ignored(
                             VOLUME,
                             "volume.disk.io",
@@ -159,6 +150,10 @@ public final class VolumeServerConfig extends ServerConfig<VolumeServerConfig> {
     public static final Setting<Boolean> ROTATES_UPLOADS = TABLE.flag(
             Flag.toggle("images.fix.orientation", false, "rotate uploaded JPEGs according to their EXIF orientation"),
             SettingSource::isOn);
+
+    /** Backends for tiered volumes that take precedence over those of the masters. */
+    public static final Setting<List<TierBackend>> TIER_BACKENDS =
+            TABLE.of(source -> TierBackend.read(source.configuration()));
 
     /** Whether to show the status page even though writes require a token. */
     public static final Setting<Boolean> STATUS_PAGE =

@@ -68,6 +68,10 @@ import dev.kelpfs.volume.scrub.DataHashCompletion;
 import dev.kelpfs.volume.scrub.RecordHealing;
 import dev.kelpfs.volume.status.StaticFiles;
 import dev.kelpfs.volume.status.StatusRoutes;
+import dev.kelpfs.volume.tier.TierClient;
+import dev.kelpfs.volume.tier.TierService;
+import dev.kelpfs.volume.tier.TieredVolumes;
+import dev.kelpfs.wire.kelp.CorruptionResponse;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -102,15 +106,21 @@ final class VolumeServerParts {
     private final ScrubMetrics scrubs;
     private final CorruptRecords corruptRecords;
     private final RecordHealing healing;
+    private final TierClient tier;
+    private final TieredVolumes tiered;
 
     VolumeServerParts(VolumeServerConfig config, ServerBuilder server) throws IOException {
         this.server = server;
         this.environment = server.environment();
         this.config = UsableDirectories.of(config, environment.disk());
-        this.store = server.addComponent(Store.open(storeOptions(), storeEnvironment()));
         this.metrics = new VolumeMetrics(environment.metrics());
+        this.master = new MasterConnection(metrics);
+        this.tier = server.addComponent(new TierClient(config.get(VolumeServerConfig.TIER_BACKENDS), masterLookups()));
+        this.store = server.addComponent(Store.open(storeOptions(), storeEnvironment()));
+        master.onSettings(store::volumeSizeLimit);
         StoreGauges.register(metrics, store, environment.clock().instant().getEpochSecond());
-        this.master = new MasterConnection(store, metrics);
+        this.tiered = server.addComponent(
+                new TieredVolumes(store, tier, masterLookups(), master::volumesChanged, environment.ticker()));
         this.locations = volumeLocations();
         this.peers = peerClient();
         this.fetcher = new FileFetcher(environment.disk(), server.channels(), environment.ticker());
@@ -169,10 +179,7 @@ final class VolumeServerParts {
         server.grpc(administration(state, staged, shards));
         server.grpc(withInterceptors(new EncodingService(store.shards(), shards), state));
         server.grpc(new ReplicaService(
-                store,
-                corruptRecords::report,
-                environment.ticker(),
-                config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND)));
+                store, this::corruption, environment.ticker(), config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND)));
         FileServices services = fileServices();
         FileRoutes files = new FileRoutes(services, master::self, config.get(VolumeServerConfig.READ_MODE));
         server.offer(InProcessFiles.class, files.inProcess());
@@ -185,6 +192,7 @@ final class VolumeServerParts {
         server.http(adminRoutes(files), options -> http(options, metrics, StatusRoutes.paths()));
         ServerAddress address = server.listen();
         startHeartbeat(address);
+        tiered.start();
         Deregistration deregistration = server.addComponent(new Deregistration(
                 master, config.get(VolumeServerConfig.PRE_STOP), metrics::finished, environment.ticker()));
         server.onLeave(deregistration::leave);
@@ -206,6 +214,17 @@ final class VolumeServerParts {
                 config.get(VolumeServerConfig.MASTERS));
     }
 
+    /** Reports the records and the volumes that cannot be read; may block. */
+    private CorruptionResponse corruption() {
+        CorruptionResponse.Builder report = corruptRecords.report().toBuilder().addAllUnreadable(tiered.unreadable());
+        store.rejected().forEach((volume, reason) -> {
+            if (report.getUnreadableList().stream()
+                    .noneMatch(known -> known.getVolumeId() == volume.id().bits()))
+                report.addUnreadableBuilder().setVolumeId(volume.id().bits()).setReason(reason);
+        });
+        return report.build();
+    }
+
     /** Mounts newly added volumes and reports them to the master. */
     private void loadNew() {
         try {
@@ -218,7 +237,7 @@ final class VolumeServerParts {
 
     private StoreEnvironment storeEnvironment() {
         return new StoreEnvironment(
-                environment.disk(), environment.clock(), environment.ticker(), environment.random());
+                environment.disk(), environment.clock(), environment.ticker(), environment.random(), tier);
     }
 
     private StoreOptions storeOptions() {
@@ -361,14 +380,17 @@ final class VolumeServerParts {
                         environment.ticker()),
                 marks,
                 locations,
+                tiered,
                 state);
         SplitService combined = new SplitService(List.of(
                 service,
                 new SettingsService(store, state, master, locations),
                 new CopySourceService(store, environment.disk()),
                 new QueryService(store),
+                new TierService(store, storeEnvironment(), tiered, master::volumesChanged),
                 CopyTargetService.of(
                         store,
+                        tiered,
                         staged,
                         environment.disk(),
                         server.channels(),

@@ -39,7 +39,7 @@ class ModuleDependenciesTest {
                     "volume",
                     Set.of(
                             "flags", "core", "wire", "disk", "storage", "http", "content", "image", "rpc", "serving",
-                            "client")),
+                            "client", "remote")),
             Map.entry("entry", Set.of("core", "wire")),
             Map.entry("chunks", Set.of("core", "wire", "rpc", "client", "entry")),
             Map.entry("filerclient", Set.of("core", "wire", "rpc", "client", "entry", "chunks")),

@@ -22,6 +22,7 @@ import dev.kelpfs.shell.remote.RemoteCommands;
 import dev.kelpfs.shell.s3.BucketCommands;
 import dev.kelpfs.shell.s3.EventCommands;
 import dev.kelpfs.shell.s3.LimitCommands;
+import dev.kelpfs.shell.volume.TierCommands;
 import dev.kelpfs.shell.volume.TransferCommands;
 import dev.kelpfs.shell.volume.VolumeCommands;
 import dev.kelpfs.shell.volume.VolumeServerCommands;
@@ -60,6 +61,7 @@ final class ShellCommands {
                         PolicyCommands.all(),
                         GroupCommands.all(),
                         TransferCommands.all(),
+                        TierCommands.all(),
                         ConsoleCommands.all())
                 .flatMap(List::stream)
                 .sorted(Comparator.comparing(ShellCommand::name))

@@ -19,6 +19,8 @@ import dev.kelpfs.wire.kelp.LeaderView;
 import dev.kelpfs.wire.kelp.MastersGrpc.MastersImplBase;
 import dev.kelpfs.wire.kelp.PruneCollectionRequest;
 import dev.kelpfs.wire.kelp.PruneCollectionResponse;
+import dev.kelpfs.wire.kelp.VolumeHolders;
+import dev.kelpfs.wire.kelp.VolumeHoldersRequest;
 import dev.kelpfs.wire.kelp.WatchLeaderRequest;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -61,6 +63,9 @@ public final class MastersService extends MastersImplBase {
 
         /** Deletes the empty volumes of a collection. */
         void pruneCollection(String collection) throws IOException, InterruptedException;
+
+        /** Lists the servers that have or may have files of a volume. */
+        VolumeHolders holders(int volumeId) throws IOException;
     }
 
     /**
@@ -119,6 +124,11 @@ public final class MastersService extends MastersImplBase {
             administration.pruneCollection(request.getCollection());
             return PruneCollectionResponse.getDefaultInstance();
         });
+    }
+
+    @Override
+    public void listHolders(VolumeHoldersRequest request, StreamObserver<VolumeHolders> responseObserver) {
+        complete(responseObserver, () -> administration.holders(request.getVolumeId()));
     }
 
     @FunctionalInterface

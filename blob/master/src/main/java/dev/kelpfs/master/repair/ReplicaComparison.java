@@ -7,7 +7,6 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
-import dev.kelpfs.repair.cluster.VolumeReplica;
 import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeDigests;
@@ -63,7 +62,7 @@ final class ReplicaComparison {
         List<ReplicatedVolume> found = new ArrayList<>();
         for (ReplicatedVolume volume : cluster.volumes()) {
             if (volume.replicas().size() < 2 || !volume.conflict().isEmpty()) continue;
-            if (volume.replicas().stream().anyMatch(VolumeReplica::tiered)) continue;
+
             Map<ServerAddress, VolumeDigest> replicaDigests = new HashMap<>();
             for (StorageServer server : volume.servers()) {
                 known.computeIfAbsent(server.address(), digests::ofAll)

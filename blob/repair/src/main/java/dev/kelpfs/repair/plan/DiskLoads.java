@@ -27,7 +27,11 @@ final class DiskLoads {
 
     void move(StorageServer from, StorageServer to) {
         targets.change(from, () -> used.merge(from.id(), -1L, Long::sum));
-        targets.change(to, () -> used.merge(to.id(), 1L, Long::sum));
+        add(to);
+    }
+
+    void add(StorageServer server) {
+        targets.change(server, () -> used.merge(server.id(), 1L, Long::sum));
     }
 
     boolean hasFreeSlot(StorageServer server) {

@@ -114,13 +114,11 @@ public final class RepairPlanner {
                 ? "has " + kept.size() + " of " + required + " replicas (on " + servers(kept) + ")"
                 : "has replicas on " + servers(volume.replicas()) + ", but only " + kept.size() + " of " + required
                         + " are correctly placed";
-        Optional<VolumeReplica> source = volume.replicas().stream()
-                .filter(replica -> !replica.tiered())
+        VolumeReplica source = volume.replicas().stream()
                 .max(Comparator.comparingLong(VolumeReplica::modifiedEpochSeconds)
-                        .thenComparingLong(VolumeReplica::liveFiles));
-        if (source.isEmpty())
-            return new VolumeStep.Stuck(volume, reason + "; its data is in a remote tier and cannot be copied");
-        DiskType type = source.get().diskType();
+                        .thenComparingLong(VolumeReplica::liveFiles))
+                .orElseThrow();
+        DiskType type = source.diskType();
         Set<String> hosts =
                 kept.stream().map(replica -> replica.server().host()).collect(Collectors.toCollection(HashSet::new));
         TargetServers servers = targets.computeIfAbsent(type, this::byFreeSlots);
@@ -137,7 +135,7 @@ public final class RepairPlanner {
         }
         servers.change(
                 target.get(), () -> planned.merge(new SlotKey(target.get().id(), type), 1L, Long::sum));
-        return new VolumeStep.Add(volume, source.get(), target.get(), reason);
+        return new VolumeStep.Add(volume, source, target.get(), reason);
     }
 
     private TargetServers byFreeSlots(DiskType type) {

@@ -1,5 +1,6 @@
 package dev.kelpfs.repair.plan;
 
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
@@ -26,12 +27,23 @@ public sealed interface VolumeStep {
     }
 
     /**
-     * Moves a replica to another server.
+     * Moves a replica to another server or disk type.
      *
+     * @param diskType the disk type on the target
      * @param reason why it is being moved
      */
-    record Move(ReplicatedVolume volume, VolumeReplica source, StorageServer target, String reason)
+    record Move(ReplicatedVolume volume, VolumeReplica source, StorageServer target, DiskType diskType, String reason)
             implements VolumeStep {
+        /** Creates a move that keeps the disk type. */
+        public Move(ReplicatedVolume volume, VolumeReplica source, StorageServer target, String reason) {
+            this(volume, source, target, source.diskType(), reason);
+        }
+
+        /** Returns whether only the disk changes. */
+        public boolean isWithinServer() {
+            return source.server().id().equals(target.id());
+        }
+
         @Override
         public String describe() {
             return name(volume) + " " + reason + "; move it from " + source.server() + " to " + target;

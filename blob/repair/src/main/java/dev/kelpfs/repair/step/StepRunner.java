@@ -1,5 +1,6 @@
 package dev.kelpfs.repair.step;
 
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeDigest;
@@ -90,7 +91,8 @@ public final class StepRunner {
             throws StepFailedException {
         ServerAddress source = step.source().server().address();
         ServerAddress target = step.target().address();
-        VolumeDigest digest = copy(step.volume().id(), step.source(), target, progress, cancellation);
+        VolumeDigest digest =
+                copy(step.volume().id(), step.source(), target, step.source().diskType(), progress, cancellation);
         return "volume " + step.volume().id() + " is in sync on " + source + " and " + target + ": " + digest;
     }
 
@@ -112,32 +114,34 @@ public final class StepRunner {
                         VolumeServers.SHORT_TIMEOUT,
                         stub -> stub.volumeStatus(statusRequest))
                 .getIsReadOnly();
-        if (isOn(volume, target))
+        if (!step.isWithinServer() && isOn(volume, target))
             throw new StepFailedException(
                     "volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
         VolumeMarkReadonlyRequest freeze = VolumeMarkReadonlyRequest.newBuilder()
                 .setVolumeId(volume.bits())
                 .build();
-        if (writable) {
-            servers.invoke(
-                    "mark volume " + volume + " read-only",
-                    source,
-                    VolumeServers.SHORT_TIMEOUT,
-                    stub -> stub.volumeMarkReadonly(freeze));
-        }
+        // A read-only replica may still accept deletions, which the copy would miss.
+        servers.invoke(
+                "mark volume " + volume + " read-only",
+                source,
+                VolumeServers.SHORT_TIMEOUT,
+                stub -> stub.volumeMarkReadonly(freeze));
         VolumeDigest digest;
         try {
-            digest = copy(volume, step.source(), target, progress, cancellation);
+            digest = copy(volume, step.source(), target, step.diskType(), progress, cancellation);
         } catch (StepFailedException e) {
             rollBack(volume, source, target, writable, mayContinue, e);
             throw e;
         }
+        if (step.isWithinServer())
+            return "moved volume " + volume + " to a " + step.diskType().readable() + " disk of " + target + ": "
+                    + digest;
         requireLock(mayContinue, volume, source);
         delete(volume, source);
         return "moved volume " + volume + " from " + source + " to " + target + ": " + digest;
     }
 
-    /** Rolls back a move: deletes the replica on the target and makes the source writable again. */
+    /** Rolls back a move: deletes the replica on the target and lets the source accept writes again, or deletions if it was read-only. */
     private void rollBack(
             VolumeId volume,
             ServerAddress source,
@@ -147,32 +151,40 @@ public final class StepRunner {
             StepFailedException cause) {
         try {
             requireLock(mayContinue, volume, target);
-            if (isOn(volume, target)) delete(volume, target);
+            if (!target.equals(source) && isOn(volume, target)) delete(volume, target);
             VolumeMarkWritableRequest thaw = VolumeMarkWritableRequest.newBuilder()
                     .setVolumeId(volume.bits())
                     .build();
-            if (!writable) return;
+            VolumeMarkReadonlyRequest allowDeletions = VolumeMarkReadonlyRequest.newBuilder()
+                    .setVolumeId(volume.bits())
+                    .setCanDelete(true)
+                    .build();
             servers.invoke(
                     "mark volume " + volume + " writable",
                     source,
                     VolumeServers.SHORT_TIMEOUT,
-                    stub -> stub.volumeMarkWritable(thaw));
+                    stub -> writable ? stub.volumeMarkWritable(thaw) : stub.volumeMarkReadonly(allowDeletions));
         } catch (StepFailedException e) {
             cause.addSuppressed(e);
         }
     }
 
     private VolumeDigest copy(
-            VolumeId volume, VolumeReplica from, ServerAddress target, LongConsumer progress, Cancellation cancellation)
+            VolumeId volume,
+            VolumeReplica from,
+            ServerAddress target,
+            DiskType diskType,
+            LongConsumer progress,
+            Cancellation cancellation)
             throws StepFailedException {
         ServerAddress source = from.server().address();
-        if (isOn(volume, target))
+        if (!target.equals(source) && isOn(volume, target))
             throw new StepFailedException(
                     "volume " + volume + " already exists on " + target + "; the plan is stale and must be recomputed");
         VolumeCopyRequest request = VolumeCopyRequest.newBuilder()
                 .setVolumeId(volume.bits())
                 .setSourceDataNode(source.withBothPorts())
-                .setDiskType(from.diskType().readable())
+                .setDiskType(diskType.readable())
                 .setIoBytePerSecond(bytesPerSecond.getAsLong())
                 .build();
         try {
@@ -181,15 +193,21 @@ public final class StepRunner {
                     target,
                     VolumeServers.LONG_TIMEOUT,
                     stub -> receive(stub.volumeCopy(request), progress)));
-            return catchUp(volume, source, target, lastAppend);
+            // Deletions from a tiered volume append no records, so they cannot be tailed.
+            return from.tiered() ? reconcile(volume, source, target) : catchUp(volume, source, target, lastAppend);
         } catch (StepFailedException e) {
-            if (!cancellation.isCancelled() || !isOn(volume, target)) throw e;
+            if (!cancellation.isCancelled() || target.equals(source) || !isOn(volume, target)) throw e;
             // The copy completed before it could be cancelled, and may be missing later writes.
-            ReplicaReconciler.Result result =
-                    reconciler.reconcile(volume, List.of(source, target), ReplicaReconciler.Mode.RECONCILE);
-            if (!result.equal()) throw new StepFailedException(result.text());
-            return digests.of(volume, target);
+            return reconcile(volume, source, target);
         }
+    }
+
+    private VolumeDigest reconcile(VolumeId volume, ServerAddress source, ServerAddress target)
+            throws StepFailedException {
+        ReplicaReconciler.Result result =
+                reconciler.reconcile(volume, List.of(source, target), ReplicaReconciler.Mode.RECONCILE);
+        if (!result.equal()) throw new StepFailedException(result.text());
+        return digests.of(volume, target);
     }
 
     /**

@@ -1,7 +1,7 @@
 package dev.kelpfs.storage.ec;
 
-import dev.kelpfs.disk.DeviceErrorException;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
@@ -50,7 +50,8 @@ final class DeletionJournal {
         for (Path path : found) {
             for (long key : read(disk, path)) keys.add(key);
         }
-        written.add(own); writeAll(this::appendMissingKeys);
+        written.add(own);
+        writeAll(this::appendMissingKeys);
     }
 
     synchronized boolean contains(long keyBits) {
@@ -77,39 +78,42 @@ final class DeletionJournal {
         for (long key : deleted) {
             if (keys.add(key)) fresh.add(key);
         }
-        if (needsResync) { writeAll(this::appendMissingKeys);
+        if (needsResync) {
+            writeAll(this::appendMissingKeys);
         } else if (!fresh.isEmpty()) {
             ByteBuffer rows = ByteBuffer.allocate(fresh.size() * Long.BYTES);
             fresh.forEach(rows::putLong);
             needsResync = true;
             writeAll(path -> {
- // The file is missing on a disk that was replaced.
- if (disk.exists(path)) append(path, rows.rewind());
- else appendMissingKeys(path);
-});
+                // The file is missing on a disk that was replaced.
+                if (disk.exists(path)) append(path, rows.rewind());
+                else appendMissingKeys(path);
+            });
         }
         needsResync = false;
         return fresh.size();
     }
 
     @FunctionalInterface
-private interface Write { void to(Path journal) throws IOException; }
+    private interface Write {
+        void to(Path journal) throws IOException;
+    }
 
-/** Writes every journal file. One on a lost or failed disk is given up as long as another remains. */
-@GuardedBy("this")
-private void writeAll(Write write) throws IOException {
- for (Path path : List.copyOf(written)) {
-  try {
-    write.to(path);
-  } catch (NoSuchFileException | DeviceErrorException e) {
-    if (written.size() == 1) throw e;
-    written.remove(path);
-  }
- }
-}
+    /** Writes every journal file. One on a lost or failed disk is given up as long as another remains. */
+    @GuardedBy("this")
+    private void writeAll(Write write) throws IOException {
+        for (Path path : List.copyOf(written)) {
+            try {
+                write.to(path);
+            } catch (NoSuchFileException | DeviceErrorException e) {
+                if (written.size() == 1) throw e;
+                written.remove(path);
+            }
+        }
+    }
 
-/** Appends any keys that the given journal file is missing. */
-private synchronized void appendMissingKeys(Path path) throws IOException {
+    /** Appends any keys that the given journal file is missing. */
+    private synchronized void appendMissingKeys(Path path) throws IOException {
         LongSet present = new LongSet();
         for (long key : read(disk, path)) present.add(key);
         long[] missing = Arrays.stream(keys.toArray())
@@ -121,7 +125,8 @@ private synchronized void appendMissingKeys(Path path) throws IOException {
         append(path, rows.flip());
     }
 
-    private void append(Path path, ByteBuffer rows) throws IOException { boolean fresh = !disk.exists(path);
+    private void append(Path path, ByteBuffer rows) throws IOException {
+        boolean fresh = !disk.exists(path);
         try (DiskFile file = disk.open(path, Open.CREATE)) {
             // Overwrite any partial key that a crash left at the end.
             file.write(rows, file.size() / Long.BYTES * Long.BYTES);

@@ -1,7 +1,7 @@
 package dev.kelpfs.storage.ec;
 
-import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.core.DiskType;
+import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.volume.VolumeContext;
 import java.nio.file.Path;
 
@@ -14,5 +14,7 @@ import java.nio.file.Path;
  */
 public record EcDirectory(int diskId, Path data, Path index, DiskType diskType, VolumeContext context) {
     /** Returns the names of a volume's files in this directory. */
-    EcFiles files(VolumeName name) { return new EcFiles(name, data, index); }
+    EcFiles files(VolumeName name) {
+        return new EcFiles(name, data, index);
+    }
 }

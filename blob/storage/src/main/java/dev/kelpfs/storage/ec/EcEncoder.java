@@ -57,6 +57,8 @@ final class EcEncoder {
     void encode(
             Volume volume, EcFiles files, Map<Integer, EcFiles> shards, long encodeEpochNanos, RandomGenerator random)
             throws IOException {
+        if (volume.tierObject().isPresent())
+            throw new IOException(volume + " is in a remote tier; run volume.tier.download first");
         if (volume.readOnly().isWritable()) throw new IOException(volume + " is writable; mark it read-only first");
         try (PinnedFiles source = volume.pinFiles().orElseThrow(() -> new IOException(volume + " was unmounted"))) {
             long datBytes = source.dat().size();

@@ -86,13 +86,13 @@ final class EcFileSearch {
      */
     Path index(VolumeName name) throws IOException {
         Path empty = null;
-// A disk that was offline may have the index of an earlier encoder run.
-List<EcDirectory> latestFirst = new ArrayList<>();
-for (EcDirectory directory : directories) {
- if (isOfLatestRun(directory.files(name))) latestFirst.add(directory);
-}
-latestFirst.addAll(directories);
-for (EcDirectory directory : latestFirst) {
+        // A disk that was offline may have the index of an earlier encoder run.
+        List<EcDirectory> latestFirst = new ArrayList<>();
+        for (EcDirectory directory : directories) {
+            if (isOfLatestRun(directory.files(name))) latestFirst.add(directory);
+        }
+        latestFirst.addAll(directories);
+        for (EcDirectory directory : latestFirst) {
             for (Path path : directory.files(name).indexes()) {
                 long bytes = size(path);
                 if (bytes > 0) return path;
@@ -115,44 +115,45 @@ for (EcDirectory directory : latestFirst) {
 
     /** Returns the parameters of the latest encoder run, from the info files. */
     EcParameters parameters(VolumeName name) throws IOException {
- return parameters(latest(name));
-}
+        return parameters(latest(name));
+    }
 
-/** Returns the directory whose info file describes the latest encoder run. */
-EcFiles latest(VolumeName name) throws IOException {
- EcFiles latest = directories.getFirst().files(name);
- for (EcDirectory directory : directories) {
-   EcParameters known = parameters(latest);
-   EcParameters found = parameters(directory.files(name));
-   if (found.encodeEpochNanos() > known.encodeEpochNanos() || (found.datBytes() > 0 && known.datBytes() == 0)) latest = directory.files(name);
- }
- return latest;
-}
+    /** Returns the directory whose info file describes the latest encoder run. */
+    EcFiles latest(VolumeName name) throws IOException {
+        EcFiles latest = directories.getFirst().files(name);
+        for (EcDirectory directory : directories) {
+            EcParameters known = parameters(latest);
+            EcParameters found = parameters(directory.files(name));
+            if (found.encodeEpochNanos() > known.encodeEpochNanos() || (found.datBytes() > 0 && known.datBytes() == 0))
+                latest = directory.files(name);
+        }
+        return latest;
+    }
 
-/** Returns whether a directory's info file is as recent as any other on this server. */
-boolean isOfLatestRun(EcFiles files) throws IOException {
- EcParameters own = parameters(files);
- EcParameters latest = parameters(files.name());
- return own.encodeEpochNanos() == latest.encodeEpochNanos() && own.datBytes() == latest.datBytes();
-}
+    /** Returns whether a directory's info file is as recent as any other on this server. */
+    boolean isOfLatestRun(EcFiles files) throws IOException {
+        EcParameters own = parameters(files);
+        EcParameters latest = parameters(files.name());
+        return own.encodeEpochNanos() == latest.encodeEpochNanos() && own.datBytes() == latest.datBytes();
+    }
 
-private EcParameters parameters(EcFiles files) throws IOException {
- try {
-   return EcParameters.read(disk, List.of(files.vif()));
- } catch (DeviceErrorException e) {
-   if (directories.size() == 1) throw e;
-   return EcParameters.read(disk, List.of());
- }
-}
+    private EcParameters parameters(EcFiles files) throws IOException {
+        try {
+            return EcParameters.read(disk, List.of(files.vif()));
+        } catch (DeviceErrorException e) {
+            if (directories.size() == 1) throw e;
+            return EcParameters.read(disk, List.of());
+        }
+    }
 
-/** Lists a directory. A lost or failed disk counts as empty, so that the other disks remain usable. */
-static List<String> list(Disk disk, Path directory) throws IOException {
- try {
-   return disk.list(directory);
- } catch (NoSuchFileException | DeviceErrorException e) {
-   return List.of();
- }
-}
+    /** Lists a directory. A lost or failed disk counts as empty, so that the other disks remain usable. */
+    static List<String> list(Disk disk, Path directory) throws IOException {
+        try {
+            return disk.list(directory);
+        } catch (NoSuchFileException | DeviceErrorException e) {
+            return List.of();
+        }
+    }
 
     /**
      * Returns the directory for a volume's new shards: the directory that already holds its shards, or else the
@@ -171,13 +172,15 @@ static List<String> list(Disk disk, Path directory) throws IOException {
     }
 
     /** Returns the free space of a directory, or -1 if its disk is lost or has failed. */
-long freeBytes(EcDirectory directory) throws IOException {
- try {
-   return disk.isDirectory(directory.data()) ? disk.space(directory.data()).freeBytes() : -1;
- } catch (DeviceErrorException e) {
-   return -1;
- }
-}
+    long freeBytes(EcDirectory directory) throws IOException {
+        try {
+            return disk.isDirectory(directory.data())
+                    ? disk.space(directory.data()).freeBytes()
+                    : -1;
+        } catch (DeviceErrorException e) {
+            return -1;
+        }
+    }
 
     /** Returns a file's size, or -1 if it does not exist. */
     private long size(Path path) throws IOException {

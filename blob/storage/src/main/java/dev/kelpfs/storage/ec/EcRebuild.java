@@ -1,7 +1,5 @@
 package dev.kelpfs.storage.ec;
 
-import java.util.Set;
-import java.util.Map;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.disk.Disk;
 import java.io.IOException;
@@ -9,7 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +63,8 @@ final class EcRebuild {
      * @throws IOException if too few shards are intact, on a disk error, or on cancellation; nothing is written in that
      *     case
      */
-    int run(EcFiles target, Map<Integer, EcFiles> places, int fromBits, int requestedBits, int replaceable) throws IOException {
+    int run(EcFiles target, Map<Integer, EcFiles> places, int fromBits, int requestedBits, int replaceable)
+            throws IOException {
         int from = fromBits;
         int requested = requestedBits;
         while (requested != 0) {
@@ -94,7 +95,8 @@ final class EcRebuild {
      *
      * @return a bit mask of the corrupt input shards; nothing is written if there are any
      */
-    private int write(EcFiles target, Map<Integer, EcFiles> places, int fromBits, int requestedBits) throws IOException {
+    private int write(EcFiles target, Map<Integer, EcFiles> places, int fromBits, int requestedBits)
+            throws IOException {
         int[] from = ShardBits.numbers(fromBits);
         int[] requested = ShardBits.numbers(requestedBits);
         int blockBytes = expected.map(ShardChecksums::blockBytes).orElse(ShardChecksums.BLOCK_BYTES);
@@ -103,7 +105,8 @@ final class EcRebuild {
         List<ShardWriter> writers = new ArrayList<>();
         try {
             for (int number : requested)
-                writers.add(new ShardWriter(disk, places.getOrDefault(number, target).shard(number), layout.shardBytes(), blockBytes));
+                writers.add(new ShardWriter(
+                        disk, places.getOrDefault(number, target).shard(number), layout.shardBytes(), blockBytes));
             byte[][] inputs = new byte[from.length][WINDOW_BYTES];
             byte[][] outputs = new byte[requested.length][WINDOW_BYTES];
             for (long at = 0; at < layout.shardBytes(); at += WINDOW_BYTES) {
@@ -122,9 +125,9 @@ final class EcRebuild {
                 if (!isExpected(from[i], read[i].all())) corrupt |= 1 << from[i];
             }
             if (corrupt != 0) return corrupt;
-install(target, requested, writers);
-for (EcFiles place : Set.copyOf(places.values())) disk.syncDirectory(place.data());
-return 0;
+            install(target, requested, writers);
+            for (EcFiles place : Set.copyOf(places.values())) disk.syncDirectory(place.data());
+            return 0;
         } finally {
             for (ShardWriter writer : writers) writer.close();
         }

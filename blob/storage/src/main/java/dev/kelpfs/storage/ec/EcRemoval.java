@@ -1,10 +1,10 @@
 package dev.kelpfs.storage.ec;
 
-import java.util.ArrayList;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.storage.files.VolumeName;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -26,10 +26,10 @@ final class EcRemoval {
     void remove(VolumeName name, int shardBits) throws IOException {
         boolean shardsRemain = false;
         List<EcFiles> reachable = new ArrayList<>();
-for (EcDirectory directory : directories) {
- if (!EcFileSearch.list(disk, directory.data()).isEmpty()) reachable.add(directory.files(name));
-}
-for (EcFiles files : reachable) shardsRemain |= removeShards(files, shardBits);
+        for (EcDirectory directory : directories) {
+            if (!EcFileSearch.list(disk, directory.data()).isEmpty()) reachable.add(directory.files(name));
+        }
+        for (EcFiles files : reachable) shardsRemain |= removeShards(files, shardBits);
         // Remaining shards on other disks may still use this directory's index and journal.
         if (shardsRemain) return;
         for (EcFiles files : reachable) removeAuxiliaryFiles(files);

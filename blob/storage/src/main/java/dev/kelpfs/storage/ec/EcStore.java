@@ -44,7 +44,7 @@ public final class EcStore implements AutoCloseable {
         this.environment = environment;
         this.directories = List.copyOf(directories);
         this.search = new EcFileSearch(environment.disk(), this.directories);
-        this.shardDirectories = new ShardDirectories( this.directories, search);
+        this.shardDirectories = new ShardDirectories(this.directories, search);
     }
 
     /**
@@ -56,19 +56,21 @@ public final class EcStore implements AutoCloseable {
         Map<VolumeName, String> rejected = new HashMap<>();
         for (VolumeName name : search.names()) {
             try {
-                if (search.isEncoded(name) && mountShards(name, -1) == 0) rejected.put(name, NOT_SERVED + "no shard has the expected length");
+                if (search.isEncoded(name) && mountShards(name, -1) == 0)
+                    rejected.put(name, NOT_SERVED + "no shard has the expected length");
             } catch (IOException e) {
                 rejected.put(name, NOT_SERVED + e.getMessage());
             }
         }
         for (EcVolume volume : mounted.values()) {
- try {
-  new IndexCopies(environment.disk(), search).complete(volume);
- } catch (IOException e) {
-  LOG.warn("failed to copy the index of {} to all disks that hold its shards: {}", volume, e.getMessage());
- }
-}
-if (!mounted.isEmpty()) LOG.info("mounted shards of {} erasure-coded volumes", mounted.size());
+            try {
+                new IndexCopies(environment.disk(), search).complete(volume);
+            } catch (IOException e) {
+                LOG.warn(
+                        "failed to copy the index of {} to all disks that hold its shards: {}", volume, e.getMessage());
+            }
+        }
+        if (!mounted.isEmpty()) LOG.info("mounted shards of {} erasure-coded volumes", mounted.size());
         return rejected;
     }
 
@@ -99,13 +101,13 @@ if (!mounted.isEmpty()) LOG.info("mounted shards of {} erasure-coded volumes", m
      * @throws IOException if there is no index, or on a disk error
      */
     public synchronized int mount(VolumeName name, int shardBits) throws IOException {
- int bits = mountShards(name, shardBits);
- EcVolume volume = mounted.get(name.id());
- if (volume != null) new IndexCopies(environment.disk(), search).complete(volume);
- return bits;
-}
+        int bits = mountShards(name, shardBits);
+        EcVolume volume = mounted.get(name.id());
+        if (volume != null) new IndexCopies(environment.disk(), search).complete(volume);
+        return bits;
+    }
 
-private int mountShards(VolumeName name, int shardBits) throws IOException {
+    private int mountShards(VolumeName name, int shardBits) throws IOException {
         unmount(name.id(), vanished(name.id()) & shardBits);
         EcVolume volume = mounted.get(name.id());
         if (volume != null && !volume.name().equals(name)) {
@@ -301,8 +303,6 @@ private int mountShards(VolumeName name, int shardBits) throws IOException {
         }
     }
 
-    
-
     private synchronized void delete(EcFiles files, long[] keys) throws IOException {
         EcVolume volume = mounted.get(files.name().id());
         DeletionJournal journal = volume == null ? new DeletionJournal(environment.disk()) : volume.journal();
@@ -348,7 +348,12 @@ private int mountShards(VolumeName name, int shardBits) throws IOException {
             StripeLayout layout = parameters.layout(shards.shardBytes(), environment.blocks());
             int missing = ShardBits.first(parameters.ratio().total()) & ~shards.bits();
             return new EcRebuild(environment.disk(), parameters.ratio(), layout, expected, shards, cancelled)
-                    .run(target, shardDirectories.places(name, target.data(), missing), shards.bits(), missing, shards.bitsIn(target));
+                    .run(
+                            target,
+                            shardDirectories.places(name, target.data(), missing),
+                            shards.bits(),
+                            missing,
+                            shards.bitsIn(target));
         }
     }
 

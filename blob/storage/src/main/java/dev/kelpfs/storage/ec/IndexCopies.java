@@ -46,8 +46,9 @@ final class IndexCopies {
             }
             // A regular volume in this directory owns the info file.
             if (!isCurrent && !disk.exists(place.data().resolve(volume.name() + ".dat"))) {
-                VolumeInfo info =
-                        VolumeInfoFile.read(disk, search.latest(volume.name()).vif()).orElseThrow();
+                VolumeInfo info = VolumeInfoFile.read(
+                                disk, search.latest(volume.name()).vif())
+                        .orElseThrow();
                 VolumeInfoFile.write(disk, place.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));
             }
             volume.index().addCopy(disk, place.ecx());
@@ -61,7 +62,8 @@ final class IndexCopies {
         try (DiskFile source = disk.open(from, Open.READ);
                 DiskFile target = disk.open(staged, Open.CREATE_NEW)) {
             ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(BUFFER_BYTES, source.size() + 1));
-            for (long at = 0; source.read(buffer.clear(), at) >= 0; at += buffer.limit()) target.write(buffer.flip(), at);
+            for (long at = 0; source.read(buffer.clear(), at) >= 0; at += buffer.limit())
+                target.write(buffer.flip(), at);
             target.sync();
         }
         disk.rename(staged, to);

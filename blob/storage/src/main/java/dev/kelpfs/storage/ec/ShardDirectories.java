@@ -1,9 +1,8 @@
 package dev.kelpfs.storage.ec;
 
-import java.nio.file.Path;
-import dev.kelpfs.disk.Disk;
 import dev.kelpfs.storage.files.VolumeName;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,28 +17,30 @@ final class ShardDirectories {
     /** A disk is only eligible for shards if it has at least half as much free space as the main disk. */
     private static final int MIN_SPACE_DIVISOR = 2;
 
-    
     private final List<EcDirectory> directories;
     private final EcFileSearch search;
 
     ShardDirectories(List<EcDirectory> directories, EcFileSearch search) {
-        
+
         this.directories = directories;
         this.search = search;
     }
 
     /** Like {@link #spread}, but returns the files for each shard number. */
-Map<Integer, EcFiles> places(VolumeName name, Path main, int shardBits) throws IOException {
- EcDirectory first = directories.stream().filter(directory -> directory.data().equals(main)).findFirst().orElseThrow();
- Map<Integer, EcFiles> places = new HashMap<>();
- spread(name, first, shardBits).forEach((directory, bits) -> {
-   for (int number : ShardBits.numbers(bits)) places.put(number, directory.files(name));
- });
- return places;
-}
+    Map<Integer, EcFiles> places(VolumeName name, Path main, int shardBits) throws IOException {
+        EcDirectory first = directories.stream()
+                .filter(directory -> directory.data().equals(main))
+                .findFirst()
+                .orElseThrow();
+        Map<Integer, EcFiles> places = new HashMap<>();
+        spread(name, first, shardBits).forEach((directory, bits) -> {
+            for (int number : ShardBits.numbers(bits)) places.put(number, directory.files(name));
+        });
+        return places;
+    }
 
-/**
- * Distributes new shards evenly across the disks, taking existing shards into account.
+    /**
+     * Distributes new shards evenly across the disks, taking existing shards into account.
      *
      * @param main the directory that holds or will hold the volume's index; only directories of the same disk type are
      *     used
@@ -50,8 +51,7 @@ Map<Integer, EcFiles> places(VolumeName name, Path main, int shardBits) throws I
         long minFreeBytes = Math.max(0, search.freeBytes(main)) / MIN_SPACE_DIVISOR;
         for (EcDirectory directory : directories) {
             boolean isEligible = directory.equals(main)
-                    || (directory.diskType().equals(main.diskType())
-                            && search.freeBytes(directory) >= minFreeBytes);
+                    || (directory.diskType().equals(main.diskType()) && search.freeBytes(directory) >= minFreeBytes);
             if (isEligible) counts.put(directory, 0);
         }
         for (EcFileSearch.Found found : search.shards(name, ~shardBits)) {

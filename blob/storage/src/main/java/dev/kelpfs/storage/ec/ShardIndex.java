@@ -1,7 +1,5 @@
 package dev.kelpfs.storage.ec;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
 import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
@@ -13,7 +11,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
@@ -34,12 +34,12 @@ final class ShardIndex implements Closeable {
     private static final ArrayBlockingQueue<ByteBuffer> SPARE_BUFFERS = new ArrayBlockingQueue<>(MAX_SPARE_BUFFERS);
 
     private final Path path;
-    
-/** The open copies of the index, on different disks. */
-private final Map<Path, DiskFile> copies = new ConcurrentHashMap<>();
 
-/** The copy that is read, until it fails. */
-private volatile DiskFile file;
+    /** The open copies of the index, on different disks. */
+    private final Map<Path, DiskFile> copies = new ConcurrentHashMap<>();
+
+    /** The copy that is read, until it fails. */
+    private volatile DiskFile file;
 
     private final long rows;
 
@@ -48,7 +48,8 @@ private volatile DiskFile file;
 
     private ShardIndex(Path path, DiskFile file, long rows) {
         this.path = path;
-        this.file = file; this.copies.put(path, file);
+        this.file = file;
+        this.copies.put(path, file);
         this.rows = rows;
         this.firstKeys = new AtomicLongArray((int) Math.ceilDiv(rows, PAGE_ROWS));
     }
@@ -76,17 +77,19 @@ private volatile DiskFile file;
     }
 
     /** Returns whether the file at this path is one of the open copies. */
-boolean uses(Path copy) { return copies.containsKey(copy); }
+    boolean uses(Path copy) {
+        return copies.containsKey(copy);
+    }
 
-/** Adds an identical file to read if the others fail. Must not be called concurrently. */
-void addCopy(Disk disk, Path copy) throws IOException {
- if (uses(copy)) return;
- DiskFile opened = disk.open(copy, Open.READ);
- if (opened.size() == rows * IndexRow.BYTES) copies.put(copy, opened);
- else opened.close();
-}
+    /** Adds an identical file to read if the others fail. Must not be called concurrently. */
+    void addCopy(Disk disk, Path copy) throws IOException {
+        if (uses(copy)) return;
+        DiskFile opened = disk.open(copy, Open.READ);
+        if (opened.size() == rows * IndexRow.BYTES) copies.put(copy, opened);
+        else opened.close();
+    }
 
-Path path() {
+    Path path() {
         return path;
     }
 
@@ -158,24 +161,24 @@ Path path() {
      * @return false if a non-blocking read would have to wait
      */
     private boolean load(int number, ByteBuffer page, boolean nonBlocking) throws IOException {
- try {
-   return load(file, number, page, nonBlocking);
- } catch (DeviceErrorException failure) {
-   if (nonBlocking) return false;
-   for (DiskFile copy : copies.values()) {
-     try {
-       load(copy, number, page, false);
-       file = copy;
-       return true;
-     } catch (DeviceErrorException e) {
-       failure.addSuppressed(e);
-     }
-   }
-   throw failure;
- }
-}
+        try {
+            return load(file, number, page, nonBlocking);
+        } catch (DeviceErrorException failure) {
+            if (nonBlocking) return false;
+            for (DiskFile copy : copies.values()) {
+                try {
+                    load(copy, number, page, false);
+                    file = copy;
+                    return true;
+                } catch (DeviceErrorException e) {
+                    failure.addSuppressed(e);
+                }
+            }
+            throw failure;
+        }
+    }
 
-private boolean load(DiskFile copy, int number, ByteBuffer page, boolean nonBlocking) throws IOException {
+    private boolean load(DiskFile copy, int number, ByteBuffer page, boolean nonBlocking) throws IOException {
         long offset = (long) number * PAGE_BYTES;
         page.clear().limit((int) Math.min(PAGE_BYTES, rows * IndexRow.BYTES - offset));
         while (page.hasRemaining()) {
@@ -197,5 +200,7 @@ private boolean load(DiskFile copy, int number, ByteBuffer page, boolean nonBloc
     }
 
     @Override
-    public void close() throws IOException { for (DiskFile copy : copies.values()) copy.close(); }
+    public void close() throws IOException {
+        for (DiskFile copy : copies.values()) copy.close();
+    }
 }

@@ -18,6 +18,7 @@ public final class CompactionLeftovers {
 
     /** Restores the volume's files to their pre-vacuum or post-vacuum state. Call before opening them. */
     public static void recover(Disk disk, VolumeFiles files) throws IOException {
+        if (disk.exists(files.tierCommit())) completeTierChange(disk, files);
         boolean committed = disk.exists(files.compactionCommit());
         if (completeOrRemove(disk, files))
             LOG.info("{}: interrupted vacuum was {}", files.dat(), committed ? "completed" : "rolled back");
@@ -45,6 +46,21 @@ public final class CompactionLeftovers {
             disk.delete(leftover);
         syncBoth(disk, files);
         return true;
+    }
+
+    /** Installs a new index and info file, and a new data file if there is one. The old data file is deleted in any case. */
+    static void completeTierChange(Disk disk, VolumeFiles files) throws IOException {
+        if (disk.exists(files.compactedIdx())) {
+            disk.delete(files.dat());
+            for (Path cache : files.indexCaches()) disk.deleteTree(cache);
+            syncBoth(disk, files);
+            disk.rename(files.compactedIdx(), files.idx());
+        }
+        syncBoth(disk, files);
+        if (disk.exists(files.compactedDat())) disk.rename(files.compactedDat(), files.dat());
+        syncBoth(disk, files);
+        disk.rename(files.tierCommit(), files.vif());
+        syncBoth(disk, files);
     }
 
     private static void syncBoth(Disk disk, VolumeFiles files) throws IOException {

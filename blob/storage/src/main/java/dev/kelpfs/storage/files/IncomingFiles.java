@@ -56,17 +56,32 @@ public final class IncomingFiles {
      */
     public void install() throws IOException {
         CompactionLeftovers.recover(disk, destination);
-        if (disk.exists(staged.vif())) disk.rename(staged.vif(), destination.vif());
+        // The info file of a tiered volume locates its data, so it must change atomically with the index.
+        boolean isTierChange = isTiered(staged) || isTiered(destination);
+        if (isTierChange && !disk.exists(staged.vif())) VolumeInfoFile.write(disk, staged.vif(), VolumeInfo.NONE);
+        if (!isTierChange && disk.exists(staged.vif())) disk.rename(staged.vif(), destination.vif());
         // Crash-safe: a tombstone file that does not match the data file is ignored.
         disk.delete(destination.tombstones());
         if (disk.exists(staged.tombstones())) disk.rename(staged.tombstones(), destination.tombstones());
-        disk.rename(staged.dat(), destination.compactedDat());
+        if (!isTierChange || disk.exists(staged.dat())) disk.rename(staged.dat(), destination.compactedDat());
         disk.rename(staged.idx(), destination.compactedIdx());
         disk.syncDirectory(destination.indexDirectory());
         disk.syncDirectory(destination.dataDirectory());
-        disk.open(destination.compactionCommit(), Open.CREATE).close();
+        if (isTierChange) disk.rename(staged.vif(), destination.tierCommit());
+        else disk.open(destination.compactionCommit(), Open.CREATE).close();
         disk.syncDirectory(destination.dataDirectory());
-        CompactionLeftovers.completeOrRemove(disk, destination);
+        if (isTierChange) CompactionLeftovers.completeTierChange(disk, destination);
+        else CompactionLeftovers.completeOrRemove(disk, destination);
+    }
+
+    private boolean isTiered(VolumeFiles files) throws IOException {
+        try {
+            return VolumeInfoFile.read(disk, files.vif())
+                    .map(VolumeInfo::tierObject)
+                    .isPresent();
+        } catch (VolumeInfoFile.CorruptVolumeInfoException e) {
+            return false;
+        }
     }
 
     /** Deletes the staged files, if they still exist. */

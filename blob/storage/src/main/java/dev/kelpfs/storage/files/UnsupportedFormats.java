@@ -16,16 +16,24 @@ public final class UnsupportedFormats {
     private UnsupportedFormats() {}
 
     /**
-     * Checks the volume info.
+     * Checks the volume info of a volume whose data file must be local.
      *
      * @throws VolumeRejectedException if it indicates an unsupported format
      */
     public static void checkInfo(VolumeFiles files, VolumeInfo info) throws VolumeRejectedException {
-        if (info.remoteFiles() > 0) {
+        if (info.tierObject() != null) {
             throw new VolumeRejectedException(
-                    files.vif() + ": this volume's data is in a remote tier, which this release does not support;"
-                            + " download it using the server that uploaded it");
+                    files.vif() + ": this volume's data is in a remote tier; run volume.tier.download first");
         }
+        checkOffsetWidth(files, info);
+    }
+
+    /**
+     * Checks the width of index offsets that the volume info specifies.
+     *
+     * @throws VolumeRejectedException if the volume was written by a large-disk build
+     */
+    public static void checkOffsetWidth(VolumeFiles files, VolumeInfo info) throws VolumeRejectedException {
         if (info.offsetBytes() != 0 && info.offsetBytes() != VolumeInfo.OFFSET_BYTES) {
             throw largeIndex(files.vif(), info.offsetBytes());
         }

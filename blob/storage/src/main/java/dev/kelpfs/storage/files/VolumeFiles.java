@@ -93,6 +93,16 @@ public final class VolumeFiles {
         return data(Tombstones.SUFFIX + ".tmp");
     }
 
+    /** Returns the path of the new info file whose existence commits a change from or to a tiered volume. */
+    Path tierCommit() {
+        return data(".cpv");
+    }
+
+    /** Returns the path of the info file that an upload to a remote tier installs when it has finished. */
+    public Path pendingUpload() {
+        return data(".tup");
+    }
+
     /**
      * Returns the path of the file that preserves the tail that a repair truncated from the data file at
      * {@code offset}.

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The contents of a volume info file ({@code .vif}).
  *
- * @param remoteFiles number of files in a remote tier
+ * @param tierObject the object that holds the data file; null unless the volume is tiered
  * @param version the record version, which overrides the superblock's; 0 if unspecified
  * @param replication overrides the superblock's placement if not empty
  * @param offsetBytes width of an index offset, 4 or 5; 0 if unspecified
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param coding the erasure coding settings; null if the volume was never encoded
  */
 public record VolumeInfo(
-        int remoteFiles,
+        @Nullable TierObject tierObject,
         int version,
         String replication,
         int offsetBytes,
@@ -27,16 +27,16 @@ public record VolumeInfo(
     /** Width of an index offset in this build, in bytes. */
     static final int OFFSET_BYTES = 4;
 
-    public static final VolumeInfo NONE = new VolumeInfo(0, 0, "", 0, 0, 0, false, false, null);
+    public static final VolumeInfo NONE = new VolumeInfo(null, 0, "", 0, 0, 0, false, false, null);
 
     /** Returns the info for a new volume. */
     public static VolumeInfo fresh(RecordVersion version, long expireAtEpochSeconds) {
-        return new VolumeInfo(0, version.number(), "", OFFSET_BYTES, 0, expireAtEpochSeconds, false, false, null);
+        return new VolumeInfo(null, version.number(), "", OFFSET_BYTES, 0, expireAtEpochSeconds, false, false, null);
     }
 
     public VolumeInfo withReadOnly(boolean readOnly, boolean canDelete, long expireAtEpochSeconds) {
         return new VolumeInfo(
-                remoteFiles,
+                tierObject,
                 version,
                 replication,
                 offsetBytes,
@@ -50,7 +50,7 @@ public record VolumeInfo(
     /** Returns a copy with a replica placement that overrides the superblock's. */
     public VolumeInfo withReplication(String digits) {
         return new VolumeInfo(
-                remoteFiles,
+                tierObject,
                 version,
                 digits,
                 offsetBytes,
@@ -64,7 +64,7 @@ public record VolumeInfo(
     /** Returns a copy that records the erasure coding of a data file of the given length. */
     public VolumeInfo withCoding(CodingInfo newCoding, int recordVersion, long datBytes, long expireAtEpochSeconds) {
         return new VolumeInfo(
-                remoteFiles,
+                tierObject,
                 recordVersion,
                 replication,
                 offsetBytes,
@@ -73,6 +73,20 @@ public record VolumeInfo(
                 readOnly,
                 readOnlyCanDelete,
                 newCoding);
+    }
+
+    /** Returns a copy for a volume whose data is in the given object, or on the local disk if that is null. */
+    public VolumeInfo withTierObject(@Nullable TierObject object) {
+        return new VolumeInfo(
+                object,
+                version,
+                replication,
+                offsetBytes,
+                datFileBytes,
+                expireAtEpochSeconds,
+                readOnly,
+                readOnlyCanDelete,
+                coding);
     }
 
     /** Returns whether the volume has been encoded into shards. */

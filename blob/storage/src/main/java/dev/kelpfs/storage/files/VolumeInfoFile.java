@@ -20,6 +20,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.io.JsonStringEncoder;
 import tools.jackson.core.json.JsonFactory;
 
 /**
@@ -133,14 +134,13 @@ public final class VolumeInfoFile {
         if (directory != null) disk.syncDirectory(directory);
     }
 
-    /** Formats the info as JSON. Volumes with remote files are not supported. */
+    /** Formats the info as JSON. */
     public static String format(VolumeInfo info) {
-        if (info.remoteFiles() > 0)
-            throw new IllegalArgumentException("cannot write volume info with remote files: " + info);
+
         // Concatenate manually, because String.format would load the locale's decimal symbols on every startup.
         return String.join(
                         ",",
-                        "{" + member("files", "[]"),
+                        "{" + member("files", files(info.tierObject())),
                         member("version", info.version()),
                         member("replication", quoted(info.replication())),
                         member("bytesOffset", info.offsetBytes()),
@@ -150,6 +150,22 @@ public final class VolumeInfoFile {
                         member("ecShardConfig", coding(info.coding())),
                         member("readOnlyCanDelete", info.readOnlyCanDelete()))
                 + "\n}";
+    }
+
+    private static String files(@Nullable TierObject object) {
+        if (object == null) return "[]";
+        String members = String.join(
+                ",",
+                member("backendType", quoted(object.backendType())),
+                member("backendId", quoted(object.backendId())),
+                member(
+                        "key",
+                        quoted(String.valueOf(JsonStringEncoder.getInstance().quoteAsCharArray(object.key())))),
+                member("offset", quoted(0)),
+                member("fileSize", quoted(object.bytes())),
+                member("modifiedTime", quoted(object.modifiedEpochSeconds())),
+                member("extension", quoted(".dat")));
+        return "[\n    {" + members.replace("\n", "\n    ") + "\n    }\n  ]";
     }
 
     private static String coding(@Nullable CodingInfo coding) {
@@ -168,7 +184,7 @@ public final class VolumeInfoFile {
 
     /** Collects the fields as they are parsed. */
     private static final class Members {
-        private int remoteFiles;
+        private @Nullable TierObject tierObject;
         private int version;
         private String replication = "";
         private int offsetBytes;
@@ -185,7 +201,7 @@ public final class VolumeInfoFile {
             String member = ALIASES.getOrDefault(name, name);
             (KNOWN_FIELDS.contains(member) ? known : unknown).add(member);
             switch (member) {
-                case "files" -> remoteFiles = elements(in);
+                case "files" -> tierObject = firstObject(in);
                 case "version" -> version = (int) number(in);
                 case "replication" -> replication = text(in);
                 case "bytesOffset" -> offsetBytes = (int) number(in);
@@ -218,15 +234,7 @@ public final class VolumeInfoFile {
 
         VolumeInfo info() {
             return new VolumeInfo(
-                    remoteFiles,
-                    version,
-                    replication,
-                    offsetBytes,
-                    datFileBytes,
-                    expireAt,
-                    readOnly,
-                    canDelete,
-                    coding);
+                    tierObject, version, replication, offsetBytes, datFileBytes, expireAt, readOnly, canDelete, coding);
         }
 
         private static CodingInfo coding(JsonParser in) {
@@ -246,14 +254,36 @@ public final class VolumeInfoFile {
             return new CodingInfo(dataShards, parityShards, encodeEpochNanos);
         }
 
-        private static int elements(JsonParser in) {
-            int count = 0;
-            if (in.currentToken() != JsonToken.START_ARRAY) return 0;
+        /** Returns the first remote file; as in SeaweedFS, any others are not used. */
+        private static @Nullable TierObject firstObject(JsonParser in) {
+            if (in.currentToken() != JsonToken.START_ARRAY) return null;
+            TierObject first = null;
             while (in.nextToken() != JsonToken.END_ARRAY) {
-                count++;
-                in.skipChildren();
+                if (first == null && in.currentToken() == JsonToken.START_OBJECT) first = tierObject(in);
+                else in.skipChildren();
             }
-            return count;
+            return first;
+        }
+
+        private static TierObject tierObject(JsonParser in) {
+            String type = "";
+            String id = "";
+            String key = "";
+            long bytes = 0;
+            long modified = 0;
+            while (in.nextToken() == JsonToken.PROPERTY_NAME) {
+                String name = in.currentName();
+                in.nextToken();
+                switch (name) {
+                    case "backendType", "backend_type" -> type = text(in);
+                    case "backendId", "backend_id" -> id = text(in);
+                    case "key" -> key = text(in);
+                    case "fileSize", "file_size" -> bytes = number(in);
+                    case "modifiedTime", "modified_time" -> modified = number(in);
+                    default -> in.skipChildren();
+                }
+            }
+            return new TierObject(type, id, key, bytes, modified);
         }
 
         private static boolean booleanValue(JsonParser in) {

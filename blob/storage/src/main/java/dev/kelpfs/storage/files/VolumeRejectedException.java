@@ -6,7 +6,7 @@ import java.io.IOException;
  * Thrown when a volume's files exist but cannot safely be opened. The message describes the problem and a remedy. Other
  * volumes are unaffected.
  */
-public final class VolumeRejectedException extends IOException {
+public class VolumeRejectedException extends IOException {
     private static final long serialVersionUID = 1L;
 
     public VolumeRejectedException(String message) {

@@ -37,8 +37,13 @@ public final class VolumeRemoval {
         } else {
             paths.add(files.vif());
         }
-        paths.addAll(
-                List.of(files.compactedDat(), files.compactionCommit(), files.tombstones(), files.stagedTombstones()));
+        paths.addAll(List.of(
+                files.compactedDat(),
+                files.compactionCommit(),
+                files.tierCommit(),
+                files.pendingUpload(),
+                files.tombstones(),
+                files.stagedTombstones()));
         paths.addAll(leftovers(disk, files));
         for (Path path : paths) disk.deleteTree(path);
         disk.syncDirectory(files.dataDirectory());

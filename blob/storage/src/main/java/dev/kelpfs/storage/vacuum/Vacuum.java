@@ -84,6 +84,8 @@ public final class Vacuum {
     }
 
     private static Optional<String> rejectionReason(Volume volume, CompactOptions options) {
+        if (volume.tierObject().isPresent())
+            return Optional.of(volume + " is in a remote tier; run volume.tier.compact instead");
         Optional<String> broken = failureReason(volume, options);
         if (broken.isPresent() || options.evenIfMarked()) return broken;
         return readOnlyReason(volume, MARKED);

@@ -1,6 +1,7 @@
 package dev.kelpfs.storage.volume;
 
 import dev.kelpfs.disk.DiskFile;
+import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.index.IndexRow;
 import dev.kelpfs.storage.needle.RecordEncoder;
 import java.io.IOException;
@@ -82,6 +83,14 @@ final class AppendLog {
         datEnd = datStart + recordBytes;
         idxEnd = idxStart + IndexRow.BYTES;
         lastEpochNanos = epochNanos;
+    }
+
+    /** Appends a tombstone row without a record, as tiered volumes do. A partial row is overwritten by the next one. */
+    void appendTombstoneRow(long keyBits) throws IOException {
+        IndexRow.encode(row.clear(), keyBits, IndexEntry.of(0, IndexEntry.DELETED_BODY_BYTES));
+        generation.idx.write(row.flip(), idxEnd);
+        long next = idxEnd + IndexRow.BYTES;
+        idxEnd = next;
     }
 
     private void truncate(DiskFile file, long end, Throwable cause) throws UntruncatableTailException {

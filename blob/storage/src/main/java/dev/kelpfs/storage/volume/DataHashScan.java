@@ -49,7 +49,8 @@ public final class DataHashScan {
      * @throws IOException if a record is corrupt, or on a disk error
      */
     public static boolean complete(Volume volume, ByteRateLimiter rate) throws IOException {
-        if (volume.digest().dataHash().isPresent()) return true;
+        // A tiered volume would need a request per file, and its replicas share their data anyway.
+        if (volume.digest().dataHash().isPresent() || volume.tierObject().isPresent()) return true;
         FileGeneration generation = volume.acquire();
         if (generation == null) return false;
         try {

@@ -28,6 +28,9 @@ final class FileGeneration implements RecordFile {
     /** The compaction revision, incremented by each vacuum. */
     final int revision;
 
+    /** True if the data file never changes, because it is in a remote tier. Set before the generation is shared. */
+    boolean isTiered;
+
     private final Object identity = new Object();
     private final Executor diskThreads;
 
@@ -82,6 +85,11 @@ final class FileGeneration implements RecordFile {
     @Override
     public Object identity() {
         return identity;
+    }
+
+    /** Makes all changes durable. The index of a regular volume can be restored from its data file. */
+    void syncChanges() throws IOException {
+        (isTiered ? idx : dat).sync();
     }
 
     AppendTimes.@Nullable Order order() {

@@ -1,6 +1,7 @@
 package dev.kelpfs.storage.volume;
 
 import dev.kelpfs.disk.Disk;
+import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -14,15 +15,15 @@ final class FilePresence {
     private boolean differed;
 
     /**
-     * Checks the data file.
+     * Checks the file that changes are written to.
      *
      * @return a description of the problem, or empty if the path still refers to the open file
      */
-    synchronized Optional<String> problem(Disk disk, FileGeneration generation) {
-        Optional<Object> found = disk.identity(generation.datPath);
+    synchronized Optional<String> problem(Disk disk, FileGeneration generation, Path path) {
+        Optional<Object> found = disk.identity(path);
         if (found.isEmpty()) {
-            return Optional.of(generation.datPath
-                    + " has disappeared; mount its disk or restore it from a copy, then restart the server");
+            return Optional.of(
+                    path + " has disappeared; mount its disk or restore it from a copy, then restart the server");
         }
         if (checked != generation) {
             checked = generation;
@@ -35,7 +36,7 @@ final class FilePresence {
         boolean isReplaced = differs && differed;
         differed = differs;
         return isReplaced
-                ? Optional.of(generation.datPath + " was replaced while in use; restart the server to use the new file")
+                ? Optional.of(path + " was replaced while in use; restart the server to use the new file")
                 : Optional.empty();
     }
 }

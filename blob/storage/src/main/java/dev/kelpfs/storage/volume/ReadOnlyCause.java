@@ -28,6 +28,8 @@ public enum ReadOnlyCause {
     HALF_VACUUMED(false),
     /** A replacement copy is being received, so new writes would be lost. */
     BEING_REPLACED(false),
+    /** The data file is in a remote tier. Deletions change only the index. */
+    TIERED(true),
     /** The disk's free space is below the configured minimum. */
     DISK_LOW(true);
 

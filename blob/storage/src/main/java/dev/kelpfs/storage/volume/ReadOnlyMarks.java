@@ -4,10 +4,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.storage.files.CodingInfo;
+import dev.kelpfs.storage.files.TierObject;
 import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.files.VolumeInfoFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The read-only marks that operators and masters set on a volume, and the info file that persists them. Thread-safe.
@@ -17,6 +19,7 @@ final class ReadOnlyMarks {
     private final Path vif;
     private final Ttl ttl;
     private final VolumeHealth health;
+    private final Optional<TierObject> tierObject;
     /** The contents of the info file. */
     @GuardedBy("this")
     private VolumeInfo info;
@@ -27,6 +30,7 @@ final class ReadOnlyMarks {
         this.ttl = ttl;
         this.health = health;
         this.info = info;
+        this.tierObject = Optional.ofNullable(info.tierObject());
     }
 
     /** See {@link Volume#markReadOnly}. */
@@ -55,6 +59,11 @@ final class ReadOnlyMarks {
     /** See {@link Volume#saveReplication}. */
     synchronized void saveReplication(ReplicaPlacement placement) throws IOException {
         save(info.withReplication(placement.toString()));
+    }
+
+    /** See {@link Volume#tierObject}. */
+    Optional<TierObject> tierObject() {
+        return tierObject;
     }
 
     private long expireAt() {

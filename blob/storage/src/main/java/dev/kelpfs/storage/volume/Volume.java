@@ -10,6 +10,7 @@ import dev.kelpfs.core.VolumeDigest;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.files.CodingInfo;
 import dev.kelpfs.storage.files.Superblock;
+import dev.kelpfs.storage.files.TierObject;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.index.IndexEntry;
@@ -88,7 +89,7 @@ public final class Volume {
     private GroupSync newGroupSync(AppendLog log) {
         GroupSync.Target data = () -> {
             SyncPoints.Point point = log.syncPoint();
-            log.generation.dat.sync();
+            log.generation.syncChanges();
             syncPoint.advance(point);
         };
         return new GroupSync(data, context.diskThreads(), context.ticker());
@@ -118,6 +119,11 @@ public final class Volume {
         return placement;
     }
 
+    /** Returns the object that holds the data file, if the volume is tiered. */
+    public Optional<TierObject> tierObject() {
+        return marks.tierObject();
+    }
+
     /** Returns the reasons, if any, why the volume is read-only. */
     public ReadOnlyState readOnly() {
         return health.state();
@@ -139,7 +145,8 @@ public final class Volume {
     public boolean checkPresence() {
         FileGeneration generation = current;
         if (generation == null || readOnly().has(ReadOnlyCause.VANISHED)) return false;
-        Optional<String> problem = presence.problem(context.disk(), generation);
+        Optional<String> problem =
+                presence.problem(context.disk(), generation, generation.isTiered ? files.idx() : files.dat());
         problem.ifPresent(reason -> disableWrites(ReadOnlyCause.VANISHED, reason));
         return problem.isPresent();
     }
@@ -424,7 +431,10 @@ public final class Volume {
     public void saveReplication(ReplicaPlacement newPlacement) throws IOException {
         marks.saveReplication(newPlacement);
         FileGeneration generation = current;
-        if (generation == null || readOnly().has(ReadOnlyCause.UNWRITABLE) || !generation.acquire()) return;
+        if (generation == null
+                || generation.isTiered
+                || readOnly().has(ReadOnlyCause.UNWRITABLE)
+                || !generation.acquire()) return;
         try {
             Superblock.replacePlacement(generation.dat, newPlacement);
         } finally {
@@ -470,7 +480,7 @@ public final class Volume {
         if (generation == null) return true;
         try {
             if (sync && !readOnly().has(ReadOnlyCause.UNWRITABLE) && !readOnly().has(ReadOnlyCause.SYNC_FAILED)) {
-                generation.dat.sync();
+                generation.syncChanges();
                 generation.idx.sync();
             }
             if (!sync || !readOnly().has(ReadOnlyCause.SYNC_FAILED)) syncPoint.remove();

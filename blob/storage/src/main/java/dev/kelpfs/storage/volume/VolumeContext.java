@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
  * @param random generates unpredictable seeds; must be thread-safe
  * @param diskFull called on any thread when an append runs out of disk space; must not block
  * @param syncPoints the sync state of the directory's volumes
+ * @param tier reads the data of tiered volumes
  */
 public record VolumeContext(
         Disk disk,
@@ -24,7 +25,14 @@ public record VolumeContext(
         Durability minDurability,
         RandomGenerator random,
         Runnable diskFull,
-        SyncPoints syncPoints) {
+        SyncPoints syncPoints,
+        RemoteTier tier) {
+    /** Returns the context of a tiered volume, whose blocking work waits for the tier rather than for the disk. */
+    VolumeContext onTierThreads() {
+        return new VolumeContext(
+                disk, clock, ticker, tier.threads(), minDurability, random, diskFull, syncPoints, tier);
+    }
+
     /** Creates a context without a disk-full callback, which does not record syncs. */
     public VolumeContext(
             Disk disk,
@@ -33,7 +41,7 @@ public record VolumeContext(
             Executor diskThreads,
             Durability minDurability,
             RandomGenerator random) {
-        this(disk, clock, ticker, diskThreads, minDurability, random, () -> {}, SyncPoints.none(disk));
+        this(disk, clock, ticker, diskThreads, minDurability, random, () -> {}, SyncPoints.none(disk), RemoteTier.NONE);
     }
 
     /** Creates a context with a frozen ticker, so that syncs appear instantaneous and are never delayed. */

@@ -11,6 +11,7 @@ import dev.kelpfs.storage.files.CompactionLeftovers;
 import dev.kelpfs.storage.files.RecordReader;
 import dev.kelpfs.storage.files.RecordVersionDetector;
 import dev.kelpfs.storage.files.Superblock;
+import dev.kelpfs.storage.files.TierObject;
 import dev.kelpfs.storage.files.UnsupportedFormats;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeInfo;
@@ -144,7 +145,7 @@ public final class VolumeOpener {
         VolumeOpener opener = new VolumeOpener(context, files);
         opener.hasIndex = true;
         VolumeInfo info = opener.readInfo();
-        UnsupportedFormats.checkInfo(opener.files, info);
+        UnsupportedFormats.checkOffsetWidth(opener.files, info);
         return opener.openFiles(info);
     }
 
@@ -154,13 +155,13 @@ public final class VolumeOpener {
     }
 
     private Optional<Volume> open(VolumeInfo info) throws IOException {
-        UnsupportedFormats.checkInfo(files, info);
+        UnsupportedFormats.checkOffsetWidth(files, info);
         if (disk.exists(files.note())) {
             removeUnfinishedCopy();
             return Optional.empty();
         }
         boolean onlyShards = info.erasureCoded() && !isUsed(disk, files.dat());
-        if (onlyShards || !disk.exists(files.dat())) {
+        if (info.tierObject() == null && (onlyShards || !disk.exists(files.dat()))) {
             UnsupportedFormats.checkLeftovers(disk, files);
             return Optional.empty();
         }
@@ -168,6 +169,8 @@ public final class VolumeOpener {
     }
 
     private Volume openFiles(VolumeInfo info) throws IOException {
+        TierObject object = info.tierObject();
+        if (object != null) return TieredVolumeOpener.open(context, files, info, object);
         DiskFile dat = openDat();
         try {
             return open(dat, info);

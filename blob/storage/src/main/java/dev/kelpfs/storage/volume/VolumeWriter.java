@@ -209,7 +209,8 @@ final class VolumeWriter {
         if (!IndexEntry.isLive(before)) return DeleteResult.NotFound.INSTANCE;
         int bodyBytes = IndexEntry.bodyBytes(before);
         // As in SeaweedFS, a needle without data is deleted without reading its record.
-        if (bodyBytes > 0) {
+        // A tiered volume needs the record only for its cookie.
+        if (bodyBytes > 0 && (requiredCookie.isPresent() || !generation.isTiered)) {
             if (!prior.load(generation, keyBits, before, mayBlock)) return DeleteResult.Busy.INSTANCE;
             if (requiredCookie.isPresent() && !requiredCookie.get().equals(prior.cookie()))
                 return new DeleteResult.WrongCookie();
@@ -220,12 +221,14 @@ final class VolumeWriter {
         long markerOffset = log.datEnd();
         long row = IndexEntry.of(markerOffset, IndexEntry.DELETED_BODY_BYTES);
         try {
-            log.append(new ByteBuffer[] {marker}, generation.version.recordBytes(0), keyBits, row, nanos);
+            if (generation.isTiered) log.appendTombstoneRow(keyBits);
+            else log.append(new ByteBuffer[] {marker}, generation.version.recordBytes(0), keyBits, row, nanos);
         } catch (DiskFullException e) {
             return new DeleteResult.DiskFull(String.valueOf(e.getMessage()));
         }
         generation.index.put(keyBits, IndexEntry.deleted(before));
         counters.delete(keyBits, before);
+        if (generation.isTiered) return new DeleteResult.Deleted(bodyBytes);
         dataHashes.removed(keyBits, before, prior.checksum());
         dataHashes.marked(markerOffset, log.datEnd());
         written(nanos);

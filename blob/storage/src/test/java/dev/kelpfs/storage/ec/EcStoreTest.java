@@ -3,7 +3,6 @@ package dev.kelpfs.storage.ec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.Ttl;
@@ -29,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class EcStoreTest {
@@ -248,46 +248,47 @@ class EcStoreTest {
     }
 
     @ParameterizedTest
-@CsvSource({"0,true", "1,true", "2,true", "3,true", "0,false", "1,false", "2,false", "3,false"})
-void survivesLossOfAnyDiskAndRefillsItsReplacement(int lost, boolean whileRunning) throws Exception {
-  volumes = new EcFixture(EcFixture.SMALL, "/d0", "/d1", "/d2", "/d3");
-  Volume plain = volumes.create("7");
-  for (long key = 1; key <= 3; key++) EcFixture.put(plain, key, seed.bytes(3000));
-  byte[] content = seed.bytes(3000);
-  EcFixture.put(plain, 4, content);
-  plain.markReadOnly(false, true);
-  EcStore store = volumes.store();
-  store.encode(plain, new ShardRatio(2, 2), () -> false);
-  store.mount(SEVEN, -1);
-  plain.unmount(true);
-  VolumeRemoval.removeAll(volumes.disk, plain.files());
-  store.volume(SEVEN.id()).orElseThrow().delete(1);
+    @CsvSource({"0,true", "1,true", "2,true", "3,true", "0,false", "1,false", "2,false", "3,false"})
+    void survivesLossOfAnyDiskAndRefillsItsReplacement(int lost, boolean whileRunning) throws Exception {
+        volumes = new EcFixture(EcFixture.SMALL, "/d0", "/d1", "/d2", "/d3");
+        Volume plain = volumes.create("7");
+        for (long key = 1; key <= 3; key++) EcFixture.put(plain, key, seed.bytes(3000));
+        byte[] content = seed.bytes(3000);
+        EcFixture.put(plain, 4, content);
+        plain.markReadOnly(false, true);
+        EcStore store = volumes.store();
+        store.encode(plain, new ShardRatio(2, 2), () -> false);
+        store.mount(SEVEN, -1);
+        plain.unmount(true);
+        VolumeRemoval.removeAll(volumes.disk, plain.files());
+        store.volume(SEVEN.id()).orElseThrow().delete(1);
 
-  Path disk = Path.of("/d" + lost);
-  volumes.disk.deleteTree(disk);
-  if (whileRunning) store.checkPresence();
-  else assertThat((store = volumes.store()).load()).isEmpty();
-  EcVolume degraded = store.volume(SEVEN.id()).orElseThrow();
-  assertThat(degraded.parameters().ratio()).isEqualTo(new ShardRatio(2, 2));
-  assertThat(store.report()).hasSize(3);
-  degraded.delete(2);
+        Path disk = Path.of("/d" + lost);
+        volumes.disk.deleteTree(disk);
+        if (whileRunning) store.checkPresence();
+        else assertThat((store = volumes.store()).load()).isEmpty();
+        EcVolume degraded = store.volume(SEVEN.id()).orElseThrow();
+        assertThat(degraded.parameters().ratio()).isEqualTo(new ShardRatio(2, 2));
+        assertThat(store.report()).hasSize(3);
+        degraded.delete(2);
 
-  volumes.disk.createDirectories(disk);
-  store.mount(SEVEN, store.rebuild(SEVEN, false, () -> false));
-  assertThat(volumes.disk.list(disk)).containsExactly("7.ec0" + lost, "7.ecj", "7.ecsum", "7.ecx", "7.vif");
+        volumes.disk.createDirectories(disk);
+        store.mount(SEVEN, store.rebuild(SEVEN, false, () -> false));
+        assertThat(volumes.disk.list(disk)).containsExactly("7.ec0" + lost, "7.ecj", "7.ecsum", "7.ecx", "7.vif");
 
-  // The replacement and any one other disk are enough.
-  volumes.disk.deleteTree(Path.of("/d" + (lost + 1) % 4));
-  volumes.disk.deleteTree(Path.of("/d" + (lost + 2) % 4));
-  EcStore remaining = volumes.store();
-  assertThat(remaining.load()).isEmpty();
-  remaining.mount(SEVEN, remaining.rebuild(SEVEN, false, () -> false));
-  EcVolume restored = remaining.volume(SEVEN.id()).orElseThrow();
-  assertThat(read(restored, 4)).hasValue(content);
-  assertThat(restored.deletedKeys()).containsExactlyInAnyOrder(1, 2);
-}
+        // The replacement and any one other disk are enough.
+        volumes.disk.deleteTree(Path.of("/d" + (lost + 1) % 4));
+        volumes.disk.deleteTree(Path.of("/d" + (lost + 2) % 4));
+        EcStore remaining = volumes.store();
+        assertThat(remaining.load()).isEmpty();
+        remaining.mount(SEVEN, remaining.rebuild(SEVEN, false, () -> false));
+        EcVolume restored = remaining.volume(SEVEN.id()).orElseThrow();
+        assertThat(read(restored, 4)).hasValue(content);
+        assertThat(restored.deletedKeys()).containsExactlyInAnyOrder(1, 2);
+    }
 
-@Test void removesShardsAfterTtlExpires() throws Exception {
+    @Test
+    void removesShardsAfterTtlExpires() throws Exception {
         Volume plain = volumes.create("7", Ttl.parse("3m"));
         EcFixture.put(plain, 1, new byte[10]);
         plain.markReadOnly(false, true);

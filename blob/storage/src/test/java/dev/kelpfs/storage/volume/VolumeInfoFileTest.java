@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.kelpfs.core.ReplicaPlacement;
 import dev.kelpfs.disk.memory.MemoryDisk;
 import dev.kelpfs.storage.files.CodingInfo;
+import dev.kelpfs.storage.files.TierObject;
 import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.files.VolumeInfoFile;
 import dev.kelpfs.storage.files.VolumeInfoFile.CorruptVolumeInfoException;
@@ -22,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests volume info files in every format that SeaweedFS releases have written. */
 class VolumeInfoFileTest {
     private static final VolumeInfo ALL_FIELDS =
-            new VolumeInfo(0, 2, "012", 4, 123_456_789_012L, 1_700_000_000L, true, true, null);
+            new VolumeInfo(null, 2, "012", 4, 123_456_789_012L, 1_700_000_000L, true, true, null);
 
     private final MemoryDisk disk = Volumes.disk();
 
@@ -88,11 +89,26 @@ class VolumeInfoFileTest {
     }
 
     @Test
-    void countsRemoteFilesRegardlessOfContent() throws IOException {
+    void readsAndWritesTheFirstRemoteFile() throws IOException {
         VolumeInfo info = parse("""
                 {"files":[{"backendType":"s3","backendId":"default","key":"k","offset":"0","fileSize":"8",
                  "modifiedTime":"1700000000","extension":".dat"},{"backend_type":"s3","parts":[1,[2]]}],"version":3}""");
-        assertThat(info.remoteFiles()).isEqualTo(2);
+        assertThat(info.tierObject()).isEqualTo(new TierObject("s3", "default", "k", 8, 1_700_000_000));
+        assertThat(parse(VolumeInfoFile.format(info))).isEqualTo(info);
+        assertThat(VolumeInfoFile.format(info)).startsWith("""
+        {
+          "files": [
+            {
+              "backendType": "s3",
+              "backendId": "default",
+              "key": "k",
+              "offset": "0",
+              "fileSize": "8",
+              "modifiedTime": "1700000000",
+              "extension": ".dat"
+            }
+          ],
+        """);
         assertThat(info.version()).as("later fields are parsed too").isEqualTo(3);
     }
 

@@ -19,6 +19,7 @@ import dev.kelpfs.storage.volume.ReadOnlyState;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.storage.volume.VolumeStats;
 import dev.kelpfs.volume.location.ReplicaLocator;
+import dev.kelpfs.volume.tier.TieredVolumes;
 import dev.kelpfs.wire.volume.AllocateVolumeRequest;
 import dev.kelpfs.wire.volume.AllocateVolumeResponse;
 import dev.kelpfs.wire.volume.BatchDeleteRequest;
@@ -65,6 +66,7 @@ import dev.kelpfs.wire.volume.WriteNeedleBlobResponse;
 import io.grpc.StatusException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -88,6 +90,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     private final MasterReadOnlyNotifier marks;
     private final ReadOnlyMarker readOnlyMarks;
     private final ReplicaLocator locations;
+    private final TieredVolumes tiered;
     private final MaintenanceState state;
 
     public AdministrationService(
@@ -101,8 +104,10 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             ScrubRpcs scrubs,
             MasterReadOnlyNotifier marks,
             ReplicaLocator locations,
+            TieredVolumes tiered,
             MaintenanceState state) {
         this.state = state;
+        this.tiered = tiered;
         this.store = store;
         this.heartbeat = heartbeat;
         this.status = status;
@@ -187,6 +192,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
     public void volumeDelete(VolumeDeleteRequest request, StreamObserver<VolumeDeleteResponse> out) {
         respond(out, () -> {
             VolumeId id = new VolumeId(request.getVolumeId());
+            Optional<Volume> replica = store.volume(id);
             try {
                 switch (store.delete(id, request.getOnlyEmpty())) {
                     case DeleteVolumeResult.Deleted _ -> LOG.info("deleted volume {} on request", id);
@@ -197,6 +203,7 @@ public final class AdministrationService extends VolumeServerGrpc.VolumeServerIm
             } finally {
                 heartbeat.volumesChanged();
             }
+            if (!request.getKeepRemoteData()) replica.ifPresent(tiered::release);
             return VolumeDeleteResponse.getDefaultInstance();
         });
     }

@@ -12,6 +12,7 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.rpc.ResponseTrailers;
 import dev.kelpfs.rpc.StreamingResponse;
 import dev.kelpfs.storage.Store;
+import dev.kelpfs.storage.files.TierObject;
 import dev.kelpfs.storage.throttle.Sleeper;
 import dev.kelpfs.storage.volume.AppendedRecords;
 import dev.kelpfs.storage.volume.PinnedFiles;
@@ -22,6 +23,7 @@ import dev.kelpfs.wire.volume.CopyFileRequest;
 import dev.kelpfs.wire.volume.CopyFileResponse;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusRequest;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusResponse;
+import dev.kelpfs.wire.volume.RemoteFile;
 import dev.kelpfs.wire.volume.VolumeIncrementalCopyRequest;
 import dev.kelpfs.wire.volume.VolumeIncrementalCopyResponse;
 import dev.kelpfs.wire.volume.VolumeInfo;
@@ -100,11 +102,24 @@ public final class CopySourceService extends VolumeServerGrpc.VolumeServerImplBa
                         .setVolumeInfo(VolumeInfo.newBuilder()
                                 .setVersion(volume.version().number())
                                 .setReplication(volume.placement().toString())
-                                .setBytesOffset(OFFSET_BYTES))
+                                .setBytesOffset(OFFSET_BYTES)
+                                .addAllFiles(volume.tierObject().map(CopySourceService::remoteFile).stream()
+                                        .toList()))
                         .setVersion(volume.version().number())
                         .build();
             }
         });
+    }
+
+    private static RemoteFile remoteFile(TierObject object) {
+        return RemoteFile.newBuilder()
+                .setBackendType(object.backendType())
+                .setBackendId(object.backendId())
+                .setKey(object.key())
+                .setFileSize(object.bytes())
+                .setModifiedTime(object.modifiedEpochSeconds())
+                .setExtension(".dat")
+                .build();
     }
 
     @Override

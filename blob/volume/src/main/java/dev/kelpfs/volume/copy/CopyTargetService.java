@@ -15,6 +15,7 @@ import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.grpc.LongTaskThreads;
 import dev.kelpfs.volume.location.ReplicaLocator;
+import dev.kelpfs.volume.tier.TieredVolumes;
 import dev.kelpfs.wire.volume.ReceiveFileRequest;
 import dev.kelpfs.wire.volume.ReceiveFileResponse;
 import dev.kelpfs.wire.volume.VolumeCopyRequest;
@@ -65,6 +66,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
      */
     public static CopyTargetService of(
             Store store,
+            TieredVolumes tiered,
             StagedVolumes staged,
             Disk disk,
             RpcChannels channels,
@@ -73,7 +75,7 @@ public final class CopyTargetService extends VolumeServerGrpc.VolumeServerImplBa
             ReplicaLocator locations,
             BiConsumer<VolumeId, List<Long>> received,
             long bytesPerSecond) {
-        VolumeCopier copier = new VolumeCopier(store, channels, new FileFetcher(disk, channels, ticker), ticker);
+        VolumeCopier copier = new VolumeCopier(store, channels, disk, Optional.of(tiered), ticker);
         return new CopyTargetService(
                 store,
                 staged,

@@ -86,6 +86,12 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
                 throw failed("volume " + id + " is compacted: its revision is " + files.revision() + ", but "
                         + Integer.toUnsignedString(requestedRevision) + " was requested; restart the copy");
             }
+            // A caller that tolerates a missing data file does not want it streamed from a remote tier.
+            if (request.getExt().equals(".dat")
+                    && request.getIgnoreSourceFileNotFound()
+                    && volume.tierObject().isPresent()
+                    && !disk.exists(volume.files().dat()))
+                throw new NoSuchFileException(volume.files().dat().toString());
             Optional<SourceFile> inUse = switch (request.getExt()) {
                 case ".dat" ->
                     Optional.of(new SourceFile(

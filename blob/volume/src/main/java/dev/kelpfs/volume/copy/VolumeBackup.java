@@ -84,7 +84,7 @@ public final class VolumeBackup implements AutoCloseable {
         this.store = store;
         this.channels = channels;
         this.files = new FileFetcher(disk, channels, environment.ticker());
-        this.copier = new VolumeCopier(store, channels, files, environment.ticker());
+        this.copier = new VolumeCopier(store, channels, disk, Optional.empty(), environment.ticker());
         this.savepoint = savepoint;
         this.scrub = new Scrub(environment.ticker(), Sleeper.sleeping());
     }

@@ -9,13 +9,18 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.DeviceErrorException;
+import dev.kelpfs.disk.Disk;
 import dev.kelpfs.rpc.ErrorCode;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.storage.IncomingVolume;
 import dev.kelpfs.storage.ReceiveResult;
 import dev.kelpfs.storage.Store;
+import dev.kelpfs.storage.files.TierObject;
 import dev.kelpfs.storage.files.Tombstones;
+import dev.kelpfs.storage.files.VolumeFiles;
+import dev.kelpfs.storage.files.VolumeInfo;
+import dev.kelpfs.storage.files.VolumeInfoFile;
 import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.needle.CorruptRecordException;
 import dev.kelpfs.storage.scrub.Scrub;
@@ -25,6 +30,7 @@ import dev.kelpfs.storage.throttle.Sleeper;
 import dev.kelpfs.storage.throttle.WorkCancelledException;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.Volume;
+import dev.kelpfs.volume.tier.TieredVolumes;
 import dev.kelpfs.wire.volume.CopyFileRequest;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusRequest;
 import dev.kelpfs.wire.volume.ReadVolumeFileStatusResponse;
@@ -56,13 +62,22 @@ final class VolumeCopier {
 
     private final Store store;
     private final RpcChannels channels;
+    private final Disk disk;
     private final FileFetcher files;
+    private final Optional<TieredVolumes> tiered;
     private final Ticker ticker;
 
-    VolumeCopier(Store store, RpcChannels channels, FileFetcher files, Ticker ticker) {
+    /**
+     * Creates a copier.
+     *
+     * @param tiered if empty, the copy of a tiered volume is a regular volume that does not depend on the tier
+     */
+    VolumeCopier(Store store, RpcChannels channels, Disk disk, Optional<TieredVolumes> tiered, Ticker ticker) {
         this.store = store;
         this.channels = channels;
-        this.files = files;
+        this.disk = disk;
+        this.files = new FileFetcher(disk, channels, ticker);
+        this.tiered = tiered;
         this.ticker = ticker;
     }
 
@@ -99,15 +114,19 @@ final class VolumeCopier {
         for (int attempt = 1; ; attempt++) {
             ReadVolumeFileStatusResponse status = status(parameters);
             try (IncomingVolume incoming = reserve(parameters, status)) {
-                List<Long> corruptKeys = fetch(parameters, status, incoming, transfer);
+                List<Long> corruptKeys = sharesObject(status)
+                        ? fetchTiered(parameters, incoming, transfer)
+                        : fetch(parameters, status, incoming, transfer);
                 requireNoneIntactHere(parameters, corruptKeys);
                 corruption.found(corruptKeys);
                 // Recheck the source: this fails if the volume was deleted during the copy, so that the copy does not
                 // resurrect it.
                 status(parameters);
                 if (cancelled.getAsBoolean()) throw new WorkCancelledException();
-                boolean isFirst = store.volume(parameters.id).isEmpty();
+                Optional<Volume> replaced = store.volume(parameters.id);
+                boolean isFirst = replaced.isEmpty();
                 Volume copy = store.accept(incoming);
+                if (tiered.isPresent()) replaced.ifPresent(tiered.get()::release);
                 // Mounting a large volume takes seconds. A caller that cancelled in the meantime will not run the
                 // catch-up, so discard the new replica, which could be missing files.
                 if (!isFirst || !cancelled.getAsBoolean()) return copy;
@@ -157,10 +176,7 @@ final class VolumeCopier {
 
     private IncomingVolume reserve(CopyParameters parameters, ReadVolumeFileStatusResponse status)
             throws StatusException, IOException {
-        if (status.getVolumeInfo().getFilesCount() > 0) {
-            throw failed(
-                    "the data of volume " + parameters.id + " is in a remote tier, which this release cannot copy");
-        }
+
         VolumeName name;
         DiskType type;
         try {
@@ -170,11 +186,49 @@ final class VolumeCopier {
             throw failed(parameters.source + " returned an invalid status for volume " + parameters.id + ": "
                     + e.getMessage());
         }
-        return switch (store.receive(name, type, status.getDatFileSize() + status.getIdxFileSize())) {
+        long bytes = (sharesObject(status) ? 0 : status.getDatFileSize()) + status.getIdxFileSize();
+        return switch (store.receive(name, type, bytes)) {
             case ReceiveResult.Receiving(var incoming) -> incoming;
             case ReceiveResult.Conflict(var reason) -> throw failed(reason);
             case ReceiveResult.NoSpace(var detail) -> throw failed(detail);
         };
+    }
+
+    private boolean sharesObject(ReadVolumeFileStatusResponse status) {
+        return tiered.isPresent() && status.getVolumeInfo().getFilesCount() > 0;
+    }
+
+    /**
+     * Fetches the files of a tiered volume, including its data file only if the source keeps one, and checks that this
+     * server can read the object.
+     *
+     * @return the keys of the corrupt live records in that data file
+     */
+    private List<Long> fetchTiered(CopyParameters parameters, IncomingVolume incoming, FileFetcher.Transfer transfer)
+            throws IOException, StatusException {
+        // A replica here has rejected deletions since the reservation, so this index has all that it acknowledged.
+        ReadVolumeFileStatusResponse status = status(parameters);
+        CopyFileRequest.Builder request = request(parameters, status);
+        VolumeFiles staged = incoming.files();
+        fetch(parameters, request.setExt(".idx").setStopOffset(status.getIdxFileSize()), staged.idx(), transfer);
+        request.setStopOffset(Long.MAX_VALUE).setIgnoreSourceFileNotFound(true);
+        files.fetch(parameters.source, request.setExt(".vif").build(), staged.vif(), transfer);
+        files.fetch(parameters.source, request.setExt(Tombstones.SUFFIX).build(), staged.tombstones(), transfer);
+        files.fetch(parameters.source, request.setExt(".dat").build(), staged.dat(), transfer);
+        TierObject object = VolumeInfoFile.read(disk, staged.vif())
+                .map(VolumeInfo::tierObject)
+                .orElseThrow(() -> new IOException("volume " + parameters.id + " was downloaded during the copy"));
+        tiered.orElseThrow().client().check(object);
+        if (disk.exists(staged.dat()) && disk.size(staged.dat()) != object.bytes()) disk.delete(staged.dat());
+        return scrub(incoming, disk.exists(staged.dat()) ? ScrubDepth.RECORDS : ScrubDepth.INDEX, transfer.cancelled())
+                .corruptKeys();
+    }
+
+    private static CopyFileRequest.Builder request(CopyParameters parameters, ReadVolumeFileStatusResponse status) {
+        return CopyFileRequest.newBuilder()
+                .setVolumeId(parameters.id.bits())
+                .setCollection(status.getCollection())
+                .setCompactionRevision(status.getCompactionRevision());
     }
 
     /** Fetches and verifies the files, and returns the keys of the corrupt live records. */
@@ -184,10 +238,7 @@ final class VolumeCopier {
             IncomingVolume incoming,
             FileFetcher.Transfer transfer)
             throws IOException {
-        CopyFileRequest.Builder request = CopyFileRequest.newBuilder()
-                .setVolumeId(parameters.id.bits())
-                .setCollection(status.getCollection())
-                .setCompactionRevision(status.getCompactionRevision());
+        CopyFileRequest.Builder request = request(parameters, status);
         FileFetcher.Fetched dat = fetch(
                 parameters,
                 request.setExt(".dat").setStopOffset(status.getDatFileSize()),
@@ -213,7 +264,11 @@ final class VolumeCopier {
                 request.setExt(Tombstones.SUFFIX).build(),
                 incoming.files().tombstones(),
                 quiet);
-        ScrubResult.Scrubbed records = scrub(incoming, transfer.cancelled());
+        if (status.getVolumeInfo().getFilesCount() > 0) {
+            VolumeInfo info = VolumeInfoFile.read(disk, incoming.files().vif()).orElse(VolumeInfo.NONE);
+            VolumeInfoFile.write(disk, incoming.files().vif(), info.withTierObject(null));
+        }
+        ScrubResult.Scrubbed records = scrub(incoming, ScrubDepth.RECORDS, transfer.cancelled());
         if (records.problems() == 0) return List.of();
         String corruption = records.details().getFirst();
         // A SeaweedFS source sends no whole-file checksums, so read it again to rule out a faulty transfer.
@@ -242,10 +297,11 @@ final class VolumeCopier {
                 + " bytes of " + target.getFileName());
     }
 
-    private ScrubResult.Scrubbed scrub(IncomingVolume incoming, BooleanSupplier cancelled) throws IOException {
+    private ScrubResult.Scrubbed scrub(IncomingVolume incoming, ScrubDepth depth, BooleanSupplier cancelled)
+            throws IOException {
         Volume copy = incoming.open();
         try {
-            return switch (new Scrub(ticker, Sleeper.sleeping()).run(copy, ScrubDepth.RECORDS, 0, cancelled)) {
+            return switch (new Scrub(ticker, Sleeper.sleeping()).run(copy, depth, 0, cancelled)) {
                 case ScrubResult.Cancelled _, ScrubResult.Unmounted _ -> throw new WorkCancelledException();
                 case ScrubResult.Scrubbed scrubbed -> scrubbed;
             };

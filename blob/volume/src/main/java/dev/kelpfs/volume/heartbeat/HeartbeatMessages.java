@@ -5,6 +5,7 @@ import dev.kelpfs.storage.DirectoryReport;
 import dev.kelpfs.storage.StoreReport;
 import dev.kelpfs.storage.VolumeReport;
 import dev.kelpfs.storage.ec.EcShardReport;
+import dev.kelpfs.storage.files.TierObject;
 import dev.kelpfs.storage.needle.RecordVersion;
 import dev.kelpfs.volume.heartbeat.NodeSnapshot.ReportedVolume;
 import dev.kelpfs.wire.master.DiskTag;
@@ -121,6 +122,9 @@ public final class HeartbeatMessages {
                 .setModifiedAtSecond(volume.modifiedEpochSeconds())
                 .setDiskType(volume.diskType().tag())
                 .setDiskId(volume.diskId())
+                .setRemoteStorageName(
+                        volume.tierObject().map(TierObject::backend).orElse(""))
+                .setRemoteStorageKey(volume.tierObject().map(TierObject::key).orElse(""))
                 .build();
     }
 }

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads every record of every regular volume about once a week at a throttled rate, and triggers repair of corrupt
+ * Reads every record of every regular, local volume about once a week at a throttled rate, and triggers repair of corrupt
  * records. All fields are confined to the scrub thread.
  */
 public final class BackgroundScrub implements AutoCloseable {
@@ -90,6 +90,7 @@ public final class BackgroundScrub implements AutoCloseable {
         List<Volume> volumes = new ArrayList<>(store.volumes());
         scrubbedNanos.keySet().retainAll(volumes.stream().map(Volume::id).toList());
         volumes.removeIf(volume -> {
+            if (volume.tierObject().isPresent()) return true;
             Long last = scrubbedNanos.get(volume.id());
             return last != null && ticker.since(last).compareTo(SCRUB_INTERVAL) < 0;
         });

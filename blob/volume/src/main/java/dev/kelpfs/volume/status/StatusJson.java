@@ -7,6 +7,7 @@ import dev.kelpfs.core.json.JsonText;
 import dev.kelpfs.storage.DirectoryReport;
 import dev.kelpfs.storage.StoreReport;
 import dev.kelpfs.storage.VolumeReport;
+import dev.kelpfs.storage.files.TierObject;
 
 /**
  * Builds the {@code /status} response. Stateless.
@@ -68,7 +69,9 @@ final class StatusJson {
                 .put("ReadOnly", volume.readOnly())
                 .put("CompactRevision", volume.revision())
                 .put("ModifiedAtSecond", volume.modifiedEpochSeconds())
-                .put("RemoteStorageName", "")
+                .put(
+                        "RemoteStorageName",
+                        volume.tierObject().map(TierObject::backend).orElse(""))
                 .toString();
     }
 

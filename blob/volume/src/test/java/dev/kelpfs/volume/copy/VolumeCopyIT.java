@@ -156,11 +156,8 @@ class VolumeCopyIT {
                 RpcRuntime runtime = RpcRuntime.start(1, threads);
                 RpcChannels channels = new RpcChannels(runtime)) {
             VolumeId id = new VolumeId(3);
-            VolumeCopier copier = new VolumeCopier(
-                    store,
-                    channels,
-                    new FileFetcher(environment.disk(), channels, environment.ticker()),
-                    environment.ticker());
+            VolumeCopier copier =
+                    new VolumeCopier(store, channels, environment.disk(), Optional.empty(), environment.ticker());
             assertThatThrownBy(() -> copier.copy(
                             new VolumeCopier.CopyParameters(id, source.address(), Optional.empty(), 0),
                             _ -> {},

@@ -11,11 +11,14 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.CorruptRecord;
 import dev.kelpfs.wire.kelp.CorruptionRequest;
+import dev.kelpfs.wire.kelp.CorruptionResponse;
+import dev.kelpfs.wire.kelp.UnreadableVolume;
 import dev.kelpfs.wire.kelp.VolumesGrpc;
 import io.grpc.Status;
 import java.io.IOException;
@@ -38,11 +41,15 @@ import java.util.stream.Stream;
  * The corrupt records that volume servers have found and could not repair. Immutable.
  *
  * @param byServer the records of each server that has any, by server address
+ * @param unreadable the volumes that each server has but cannot read, by server address
  * @param failures why a server that is reachable did not return its list
  */
-public record Corruption(Map<String, List<CorruptRecord>> byServer, List<String> failures) {
+public record Corruption(
+        Map<String, List<CorruptRecord>> byServer,
+        Map<String, List<UnreadableVolume>> unreadable,
+        List<String> failures) {
     /** No known corruption. */
-    static final Corruption NONE = new Corruption(Map.of(), List.of());
+    static final Corruption NONE = new Corruption(Map.of(), Map.of(), List.of());
 
     private static final int MAX_LISTED_RECORDS = 10;
     private static final int MAX_LISTED_PATHS = 1000;
@@ -50,19 +57,22 @@ public record Corruption(Map<String, List<CorruptRecord>> byServer, List<String>
     /** Queries all servers concurrently. Unreachable servers are omitted, since other checks report them. */
     static Corruption fetch(ServerRpc rpc, List<StorageServer> servers) {
         Map<String, List<CorruptRecord>> byServer = new ConcurrentSkipListMap<>();
+        Map<String, List<UnreadableVolume>> unreadable = new ConcurrentSkipListMap<>();
         Set<String> failures = new ConcurrentSkipListSet<>();
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (StorageServer server : servers) {
                 threads.execute(() -> {
                     try {
-                        List<CorruptRecord> records = rpc.call(
-                                        "corruption query",
-                                        "volume server",
-                                        server.address(),
-                                        Health.TIMEOUT,
-                                        VolumesGrpc::newBlockingStub,
-                                        stub -> stub.corruption(CorruptionRequest.getDefaultInstance()))
-                                .getRecordsList();
+                        CorruptionResponse response = rpc.call(
+                                "corruption query",
+                                "volume server",
+                                server.address(),
+                                Health.TIMEOUT,
+                                VolumesGrpc::newBlockingStub,
+                                stub -> stub.corruption(CorruptionRequest.getDefaultInstance()));
+                        List<CorruptRecord> records = response.getRecordsList();
+                        if (response.getUnreadableCount() > 0)
+                            unreadable.put(server.address().http(), response.getUnreadableList());
                         if (!records.isEmpty()) byServer.put(server.address().http(), records);
                     } catch (ServerCallException e) {
                         if (e.code() != Status.Code.UNAVAILABLE && !e.isUnsupported())
@@ -71,7 +81,8 @@ public record Corruption(Map<String, List<CorruptRecord>> byServer, List<String>
                 });
             }
         }
-        return new Corruption(Collections.unmodifiableMap(byServer), List.copyOf(failures));
+        return new Corruption(
+                Collections.unmodifiableMap(byServer), Collections.unmodifiableMap(unreadable), List.copyOf(failures));
     }
 
     List<Problem> problems() {
@@ -80,6 +91,33 @@ public record Corruption(Map<String, List<CorruptRecord>> byServer, List<String>
                                 .map(server -> Check.CORRUPTION.critical(describe(server.getKey(), server.getValue()))),
                         failures.stream().map(Check.VOLUME_SERVERS::warning))
                 .toList();
+    }
+
+    /**
+     * Returns a problem for each server with a tiered volume that it cannot read, or with files of a volume that no server serves.
+     *
+     * @param cluster all volumes
+     */
+    List<Problem> unreadableProblems(ClusterView cluster) {
+        List<Problem> problems = new ArrayList<>();
+        unreadable.forEach((server, volumes) -> {
+            List<UnreadableVolume> lost = volumes.stream()
+                    .filter(volume -> {
+                        VolumeId id = new VolumeId(volume.getVolumeId());
+                        return volume.getTiered()
+                                || !(cluster.plain().containsKey(id)
+                                        || cluster.ecVolumes().containsKey(id));
+                    })
+                    .toList();
+            if (lost.isEmpty()) return;
+            problems.add(Check.MISSING_VOLUMES.critical("volume server " + server + " cannot read "
+                    + VolumeChecks.list(lost.stream()
+                                    .map(volume -> new VolumeId(volume.getVolumeId()))
+                                    .sorted())
+                            .orElseThrow()
+                    + ": " + lost.getFirst().getReason()));
+        });
+        return problems;
     }
 
     private static String describe(String server, List<CorruptRecord> records) {

@@ -67,6 +67,7 @@ public record Health(Optional<String> failure, MasterReports masters, Corruption
         if (!leader.getLeads()) VolumeChecks.conflicts(cluster).forEach(problems::add);
         Corruption corruption = Corruption.fetch(masters.servers(), cluster.servers());
         problems.addAll(corruption.problems());
+        if (!corruption.unreadable().isEmpty()) problems.addAll(corruption.unreadableProblems(masters.cluster()));
         Set<String> groups = new TreeSet<>(Set.of(filerGroup));
         leader.getFilersList().forEach(known -> groups.add(known.getFiler().getGroup()));
         boolean hasFilers = false;

@@ -122,7 +122,7 @@ public final class VolumeChecks {
     }
 
     /** Names the volumes, such as "volumes 3, 7"; empty if there are none. */
-    private static Optional<String> list(Stream<VolumeId> volumes) {
+    static Optional<String> list(Stream<VolumeId> volumes) {
         List<String> ids = volumes.map(VolumeId::toString).toList();
         if (ids.isEmpty()) return Optional.empty();
         int listed = Math.min(ids.size(), MAX_LISTED);

@@ -196,8 +196,13 @@ public final class PlannedSteps {
                         .isPresent();
             case VolumeStep.Move move ->
                 now.volume(move.volume().id())
-                        .filter(volume -> volume.isOn(move.target())
-                                && !volume.isOn(move.source().server()))
+                        .filter(volume -> move.isWithinServer()
+                                || !volume.isOn(move.source().server()))
+                        .filter(volume -> volume.replicas().stream()
+                                .anyMatch(replica -> replica.server()
+                                                .id()
+                                                .equals(move.target().id())
+                                        && replica.diskType().equals(move.diskType())))
                         .isPresent();
             case VolumeStep.Trim trim ->
                 now.volume(trim.volume().id())

@@ -79,11 +79,13 @@ public final class InProcessCluster implements AutoCloseable {
         private final PortPair ports = PortPair.reserve();
         private final Member member;
 
-        private Node(String name, String rack) throws IOException {
+        private Node(String name, String rack, UnaryOperator<VolumeServerConfig> customizer) throws IOException {
             this.name = name;
             this.member = add(ClusterBuilder.volumeServer(
                     Files.createDirectory(data()),
-                    config -> config.withMaxVolumes(SLOTS)
+                    config -> customizer
+                            .apply(config)
+                            .withMaxVolumes(SLOTS)
                             .withListeners(Listeners.on(HOST, ports.http()))
                             .with(VolumeServerConfig.IDENTITY, ServerIdentity.NONE.in("dc", rack))));
         }
@@ -174,7 +176,11 @@ public final class InProcessCluster implements AutoCloseable {
     }
 
     public Node startServer(String name, String rack) throws IOException {
-        Node server = new Node(name, rack);
+        return startServer(name, rack, identity());
+    }
+
+    Node startServer(String name, String rack, UnaryOperator<VolumeServerConfig> customizer) throws IOException {
+        Node server = new Node(name, rack, customizer);
         servers.add(server);
         return server;
     }

@@ -5,6 +5,8 @@ import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.WildcardPattern;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 
 /**
  * Rejects unknown collection names; a typo would otherwise select no volumes and make the command silently do nothing.
@@ -47,5 +49,15 @@ public final class KnownCollections {
         String name = given.equals("_default") ? "" : given;
         requireMatch(run, given, name::equals);
         return collection -> collection.text().equals(name);
+    }
+
+    /** Returns a filter that accepts collection names in which the regular expression finds a match. */
+    public static Predicate<String> matching(String expression) throws CommandException {
+        if (expression.isEmpty() || expression.equals("_default")) return String::isEmpty;
+        try {
+            return Pattern.compile(expression).asPredicate();
+        } catch (PatternSyntaxException e) {
+            throw new CommandException("-collection is not a valid regular expression: " + e.getMessage());
+        }
     }
 }

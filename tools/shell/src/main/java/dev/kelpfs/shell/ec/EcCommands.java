@@ -27,8 +27,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
 /** The erasure coding commands, and what they share. */
@@ -39,7 +37,7 @@ public final class EcCommands {
     /** The {@code -collection} value that selects all collections. */
     static final String EACH_COLLECTION = "EACH_COLLECTION";
 
-    /** Help text for flags parsed by {@link #collections}. */
+    /** Help text for flags parsed by {@link KnownCollections#matching}. */
     static final String COLLECTION_PATTERN_HELP =
             "volumes in collections that match this regular expression; use _default for the unnamed collection";
 
@@ -118,16 +116,6 @@ public final class EcCommands {
     static Predicate<VolumeShards> inCollection(CommandRun run) throws CommandException, ServerCallException {
         Predicate<CollectionName> selected = KnownCollections.selected(run, EACH_COLLECTION);
         return volume -> selected.test(volume.collection());
-    }
-
-    /** Returns a filter that accepts collection names in which the regular expression finds a match. */
-    static Predicate<String> collections(String expression) throws CommandException {
-        if (expression.isEmpty() || expression.equals("_default")) return String::isEmpty;
-        try {
-            return Pattern.compile(expression).asPredicate();
-        } catch (PatternSyntaxException e) {
-            throw new CommandException("-collection is not a valid regular expression: " + e.getMessage());
-        }
     }
 
     /**

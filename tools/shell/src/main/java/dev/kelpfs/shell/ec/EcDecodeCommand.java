@@ -10,6 +10,7 @@ import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.ec.EcContext;
 import dev.kelpfs.repair.ec.VolumeDecoding;
 import dev.kelpfs.shell.command.CommandRun;
+import dev.kelpfs.shell.command.KnownCollections;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.volume.VolumeIdFlags;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ final class EcDecodeCommand {
 
     private static List<VolumeId> selected(CommandRun run) throws CommandException, ServerCallException {
         // Require -collection, so that a whole cluster cannot be decoded by accident.
-        Predicate<String> collections = EcCommands.collections(run.required("collection"));
+        Predicate<String> collections = KnownCollections.matching(run.required("collection"));
         ClusterView cluster = run.admin().masters().cluster();
         List<VolumeId> ids = cluster.ecVolumes().values().stream()
                 .filter(volume -> collections.test(volume.collection().text()))

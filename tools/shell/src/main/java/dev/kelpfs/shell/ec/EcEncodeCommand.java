@@ -147,7 +147,8 @@ final class EcEncodeCommand {
             throws CommandException, ServerCallException {
         EncodingPolicy policy;
         try {
-            Predicate<String> collections = EcCommands.collections(run.flags().text("collection"));
+            Predicate<String> collections =
+                    KnownCollections.matching(run.flags().text("collection"));
             if (!run.flags().text("collection").isEmpty()) {
                 KnownCollections.requireMatch(run, run.flags().text("collection"), collections);
             }
