@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -28,6 +29,7 @@ public final class RpcChannels implements AutoCloseable {
     private static final int CONNECT_TIMEOUT_MILLIS = 4000;
 
     private final Function<ServerAddress, ManagedChannel> opener;
+    private final Runnable onClose;
     private final Map<String, ManagedChannel> byAddress = new ConcurrentHashMap<>();
 
     /**
@@ -59,7 +61,21 @@ public final class RpcChannels implements AutoCloseable {
      * @param opener creates a channel to a server's gRPC port; must not connect yet
      */
     public RpcChannels(Function<ServerAddress, ManagedChannel> opener) {
+        this(opener, () -> {});
+    }
+
+    private RpcChannels(Function<ServerAddress, ManagedChannel> opener, Runnable onClose) {
         this.opener = opener;
+        this.onClose = onClose;
+    }
+
+    /** Creates channels with their own event loop, for a process that runs no server. Closing them shuts down the loop and the executor. */
+    public static RpcChannels standalone(ClientTls access, ExecutorService threads) {
+        RpcRuntime runtime = RpcRuntime.start(1, threads);
+        return new RpcChannels(new RpcChannels(runtime, access).opener, () -> {
+            runtime.close();
+            threads.shutdown();
+        });
     }
 
     /**
@@ -103,6 +119,7 @@ public final class RpcChannels implements AutoCloseable {
     public void close() {
         byAddress.values().forEach(ManagedChannel::shutdownNow);
         byAddress.clear();
+        onClose.run();
     }
 
     private static Function<ServerAddress, ManagedChannel> opener(

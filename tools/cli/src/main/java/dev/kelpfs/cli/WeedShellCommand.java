@@ -16,7 +16,6 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.shell.Shell;
 import dev.kelpfs.shell.ShellConfiguration;
 import dev.kelpfs.shell.ShellContext;
@@ -25,8 +24,6 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The {@code weed shell} command. Source: docs/protocol/command-line.md, Other commands. */
 final class WeedShellCommand {
@@ -88,9 +85,7 @@ final class WeedShellCommand {
                 context.progress(),
                 new SecureRandom(),
                 context.clock());
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, tls)) {
+        try (RpcChannels channels = ClusterAccess.channels(tls)) {
             boolean done = new Shell(
                             options,
                             shellContext,

@@ -5,8 +5,8 @@ import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.benchmarks.runner.Unit;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.wire.master.LookupVolumeRequest;
 import dev.kelpfs.wire.master.LookupVolumeResponse.VolumeIdLocation;
@@ -70,8 +70,8 @@ final class ManyVolumes {
     private static void awaitFound(Cluster cluster, Set<String> ids) throws InterruptedException {
         LookupVolumeRequest all =
                 LookupVolumeRequest.newBuilder().addAllVolumeOrFileIds(ids).build();
-        try (RpcRuntime runtime = RpcRuntime.start(1, Executors.newVirtualThreadPerTaskExecutor());
-                RpcChannels channels = new RpcChannels(runtime)) {
+        try (RpcChannels channels =
+                RpcChannels.standalone(ClientTls.NONE, Executors.newVirtualThreadPerTaskExecutor())) {
             for (ServerAddress master : cluster.masters()) {
                 Await.until(master + " finds all volumes", Await.MAX_TIMEOUT, () -> {
                     List<VolumeIdLocation> found = SeaweedGrpc.newBlockingStub(channels.to(master))

@@ -5,8 +5,6 @@ import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.storage.volume.AppendResult;
-import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -32,10 +30,7 @@ public final class FilledVolumes {
             List<Volume> all = new ArrayList<>();
             for (int i = 1; i <= volumes; i++) all.add(store.create(i));
             for (int i = 0; i < files; i++) {
-                AppendResult result = all.get(i % volumes)
-                        .append(OpenedStore.draft(i + 1, data.duplicate()), Durability.PROCESS_DEATH);
-                if (!(result instanceof AppendResult.Stored))
-                    throw new IOException("failed to store a benchmark file: " + result);
+                OpenedStore.append(all.get(i % volumes), i + 1, data.duplicate());
                 ids.add(new FileId(new VolumeId(1 + i % volumes), new NeedleKey(i + 1), OpenedStore.COOKIE));
             }
         }

@@ -9,8 +9,8 @@ import dev.kelpfs.benchmarks.runner.Workload;
 import dev.kelpfs.benchmarks.runner.Workspace;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.wire.volume.VacuumVolumeCommitRequest;
 import dev.kelpfs.wire.volume.VacuumVolumeCompactRequest;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
@@ -23,7 +23,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
@@ -156,9 +155,8 @@ final class LargeFileCount implements Scenario {
 
     /** Vacuums the first volume, a third of whose files are deleted. */
     private static void vacuum(Endpoint volume) {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime)) {
+        try (RpcChannels channels =
+                RpcChannels.standalone(ClientTls.NONE, Executors.newVirtualThreadPerTaskExecutor())) {
             var stub = VolumeServerGrpc.newBlockingStub(channels.to(ServerAddress.parse(volume.hostPort())));
             stub.vacuumVolumeCompact(VacuumVolumeCompactRequest.newBuilder()
                             .setVolumeId(1)

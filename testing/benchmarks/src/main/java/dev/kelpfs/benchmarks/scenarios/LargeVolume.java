@@ -4,8 +4,6 @@ import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.real.RealDisk;
-import dev.kelpfs.storage.needle.NeedleDraft;
-import dev.kelpfs.storage.volume.AppendResult;
 import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
@@ -68,10 +66,10 @@ final class LargeVolume {
         try (OpenedStore store = OpenedStore.open(RealDisk.create(), directory, ticker)) {
             Volume volume = store.create(ID);
             long start = ticker.nanos();
-            for (int i = 1; i <= needles; i++) append(volume, i, data.putLong(0, i));
+            for (int i = 1; i <= needles; i++) OpenedStore.append(volume, key(i).bits(), data.putLong(0, i));
             double seconds = ticker.since(start).toNanos() / 1e9;
             for (int i = 0; i < needles / CHANGE_ONE_IN; i++) {
-                append(volume, random.nextInt(1, needles + 1), data.putLong(0, -i));
+                OpenedStore.append(volume, key(random.nextInt(1, needles + 1)).bits(), data.putLong(0, -i));
                 DeleteResult deleted =
                         volume.delete(key(random.nextInt(1, needles + 1)), Optional.empty(), Durability.PROCESS_DEATH);
                 if (!(deleted instanceof DeleteResult.Deleted || deleted instanceof DeleteResult.NotFound)) {
@@ -79,16 +77,6 @@ final class LargeVolume {
                 }
             }
             return needles / seconds;
-        }
-    }
-
-    private static void append(Volume volume, int number, ByteBuffer data) throws IOException {
-        NeedleDraft draft = OpenedStore.draft(key(number).bits(), data);
-        AppendResult result = volume.tryAppend(draft);
-        // If the old record is not cached, retry with a blocking call, as a server does.
-        if (result instanceof AppendResult.Busy) result = volume.append(draft, Durability.PROCESS_DEATH);
-        if (!(result instanceof AppendResult.Stored)) {
-            throw new IllegalStateException("benchmark append failed: " + result);
         }
     }
 

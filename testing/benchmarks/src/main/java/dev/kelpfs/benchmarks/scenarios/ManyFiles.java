@@ -6,8 +6,6 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.real.RealDisk;
 import dev.kelpfs.storage.MountResult;
-import dev.kelpfs.storage.needle.NeedleDraft;
-import dev.kelpfs.storage.volume.AppendResult;
 import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.Volume;
@@ -89,11 +87,7 @@ public record ManyFiles(Path directory, long files) {
     private void append(Volume volume) throws IOException {
         ByteBuffer data = ByteBuffer.allocateDirect(DATA_BYTES);
         for (long number = 0; number < perVolume(); number++) {
-            NeedleDraft draft =
-                    OpenedStore.draft(1 + number, data.putLong(0, number).putLong(Long.BYTES, ~number));
-            AppendResult stored = volume.tryAppend(draft);
-            if (stored instanceof AppendResult.Busy) stored = volume.append(draft, Durability.PROCESS_DEATH);
-            if (!(stored instanceof AppendResult.Stored)) throw new IOException("benchmark append failed: " + stored);
+            OpenedStore.append(volume, 1 + number, data.putLong(0, number).putLong(Long.BYTES, ~number));
         }
     }
 

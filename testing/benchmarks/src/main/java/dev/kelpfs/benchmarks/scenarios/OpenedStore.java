@@ -16,6 +16,8 @@ import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.storage.StoreOptions;
 import dev.kelpfs.storage.needle.NeedleDraft;
+import dev.kelpfs.storage.volume.AppendResult;
+import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -60,5 +62,13 @@ record OpenedStore(Store store) implements AutoCloseable {
     @Override
     public void close() throws IOException {
         store.close();
+    }
+
+    /** Appends a record as a server does: without blocking if possible. */
+    static void append(Volume volume, long key, ByteBuffer data) throws IOException {
+        NeedleDraft draft = draft(key, data);
+        AppendResult result = volume.tryAppend(draft);
+        if (result instanceof AppendResult.Busy) result = volume.append(draft, Durability.PROCESS_DEATH);
+        if (!(result instanceof AppendResult.Stored)) throw new IOException("benchmark append failed: " + result);
     }
 }

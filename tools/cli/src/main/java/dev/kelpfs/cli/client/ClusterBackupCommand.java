@@ -5,6 +5,7 @@ import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.admin.backup.ClusterBackup;
 import dev.kelpfs.admin.backup.SavedCluster;
+import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.ClusterFlags;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.FilerAccess;
@@ -19,13 +20,10 @@ import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.volume.ec.ShardBackup;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The {@code weed cluster.backup} command. */
 public final class ClusterBackupCommand {
@@ -56,9 +54,7 @@ public final class ClusterBackupCommand {
     private static boolean backUp(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         OutputFormat format = OutputFormat.of(invocation);
         ClientOptions cluster = ClusterFlags.options(tool, invocation.flags().text(ClusterFlags.MASTER.name()));
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, cluster.tls());
+        try (RpcChannels channels = ClusterAccess.channels(cluster.tls());
                 FilerClient filer = FilerAccess.connect(invocation, tool, FILER.name());
                 SavedCluster saved =
                         SavedCluster.open(environment(invocation.context()), directory(invocation), channels);

@@ -2,6 +2,7 @@ package dev.kelpfs.cli.client;
 
 import dev.kelpfs.admin.backup.ClusterRestore;
 import dev.kelpfs.admin.backup.SavedCluster;
+import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.ClusterFlags;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.FilerAccess;
@@ -12,10 +13,7 @@ import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import java.io.IOException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The {@code weed cluster.restore} command. */
 public final class ClusterRestoreCommand {
@@ -42,9 +40,7 @@ public final class ClusterRestoreCommand {
 
     private static boolean restore(Invocation invocation, ToolRun tool) throws IOException, InvalidArgumentsException {
         ClientOptions cluster = ClusterFlags.options(tool, invocation.flags().text(ClusterFlags.MASTER.name()));
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, cluster.tls());
+        try (RpcChannels channels = ClusterAccess.channels(cluster.tls());
                 FilerClient filer = FilerAccess.connect(invocation, tool, ClusterBackupCommand.FILER.name());
                 SavedCluster saved = SavedCluster.open(
                         ClusterBackupCommand.environment(invocation.context()),

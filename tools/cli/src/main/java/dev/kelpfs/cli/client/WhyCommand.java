@@ -13,7 +13,6 @@ import dev.kelpfs.console.cluster.DiagnosticsPage;
 import dev.kelpfs.console.cluster.RejectedRequest;
 import dev.kelpfs.console.cluster.WriteChecks;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.entry.EntryPath;
@@ -24,13 +23,10 @@ import dev.kelpfs.flags.Flag;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.identity.stored.StoredIdentities;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The {@code weed why} command, which diagnoses why a write fails. The console has an equivalent page. */
 public final class WhyCommand {
@@ -71,20 +67,16 @@ public final class WhyCommand {
         ClientTls tls;
         try {
             target = isRequest ? EntryPath.ROOT : DiagnosticsPage.path(path);
-            tls = ClusterAccess.tls(invocation, tool::printMessage);
+            tls = tool.tls();
         } catch (EntryPathException e) {
             throw new InvalidArgumentsException("-path: " + e.getMessage());
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
         }
         // Probe the filer first to fail fast; connecting the file tree below has a longer timeout.
         FilerAccess.connect(invocation, tool, "filer").close();
         List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text("filer"));
         try (RemoteFileTree files =
                         RemoteFileTree.connect(FilerClientOptions.of(filers).withTls(tls), id -> "");
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, tls)) {
+                RpcChannels channels = ClusterAccess.channels(tls)) {
             MasterRpc masters = new MasterRpc(
                     files.masters(), channels, invocation.context().ticker(), MASTER_TIMEOUT);
             Identities users = StoredIdentities.read(

@@ -4,7 +4,9 @@ import dev.kelpfs.core.config.Configuration;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.tls.ClientTls;
 import dev.kelpfs.core.tls.TlsSettings;
+import dev.kelpfs.rpc.RpcChannels;
 import java.util.List;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
 /**
@@ -24,5 +26,10 @@ public final class ClusterAccess {
         Configuration configuration = ConfigurationFiles.of(invocation).load(List.of("security"));
         configuration.warnings().forEach(onWarning);
         return new TlsSettings(configuration, invocation.context().files()).client();
+    }
+
+    /** Opens the gRPC channels of a command that runs no server. */
+    public static RpcChannels channels(ClientTls tls) {
+        return RpcChannels.standalone(tls, Executors.newVirtualThreadPerTaskExecutor());
     }
 }

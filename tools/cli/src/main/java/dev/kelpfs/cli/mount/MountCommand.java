@@ -1,13 +1,11 @@
 package dev.kelpfs.cli.mount;
 
-import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
@@ -100,11 +98,9 @@ public final class MountCommand {
                     .withRetryTimeout(MountFlags.retryTimeout(flags))
                     .withChunkMemory(DATA_BYTES)
                     .withAccess(MountFlags.access(flags))
-                    .withTls(ClusterAccess.tls(invocation, tool::printMessage)));
+                    .withTls(tool.tls()));
         } catch (IllegalArgumentException e) {
             throw new InvalidArgumentsException("-filer: " + e.getMessage());
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.admin.MasterRpc;
+import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.ClusterFlags;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
@@ -15,14 +16,11 @@ import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.volume.copy.VolumeBackup;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /**
  * The {@code weed backup} command, which copies one volume to a local directory. Source: docs/protocol/command-line.md,
@@ -64,9 +62,7 @@ public final class BackupCommand {
                 invocation.context().clock(),
                 invocation.context().ticker(),
                 invocation.context().random().get());
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, cluster.tls());
+        try (RpcChannels channels = ClusterAccess.channels(cluster.tls());
                 VolumeBackup backup = VolumeBackup.open(directory, environment, channels)) {
             MasterRpc masters =
                     new MasterRpc(cluster.masters(), channels, environment.ticker(), MasterRpc.SHORT_TIMEOUT);

@@ -7,15 +7,11 @@ import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.Signals;
 import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.filer.StoreMigration;
 import dev.kelpfs.filer.copy.MetadataCopy;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import java.io.IOException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** Runs the metadata copy of {@code filer.migrate} and {@code filer.meta.backup}. */
 final class CopyCommands {
@@ -36,9 +32,7 @@ final class CopyCommands {
     static boolean run(Invocation invocation, ToolRun tool, FilerClient source, StoreMigration.Target target, Work work)
             throws IOException, InvalidArgumentsException {
         ProcessContext context = invocation.context();
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage));
+        try (RpcChannels channels = ClusterAccess.channels(tool.tls());
                 StoreMigration migration = StoreMigration.open(
                         source,
                         channels.to(filer(invocation)),
@@ -49,8 +43,6 @@ final class CopyCommands {
                                 context.ticker(),
                                 context.random().get()))) {
             return work.run(migration.copy());
-        } catch (ConfigurationException e) {
-            throw new IOException(e.getMessage(), e);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.kelpfs.cli.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.ClusterFlags;
 import dev.kelpfs.cli.command.Command;
 import dev.kelpfs.cli.command.ConfigurationFiles;
@@ -21,15 +22,12 @@ import dev.kelpfs.filer.FilerKeys;
 import dev.kelpfs.filer.replication.ForcedRecovery;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The {@code weed filer.recover} command. Specific to Kelp. Source: docs/filer-stores.md, Losing a majority. */
 public final class FilerRecoverCommand {
@@ -84,9 +82,7 @@ public final class FilerRecoverCommand {
         ProcessContext context = invocation.context();
         ClientOptions options = ClusterFlags.options(tool, invocation.flags().text(ClusterFlags.MASTER.name()));
         try (KelpClient masters = KelpClient.connect(options);
-                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                RpcRuntime runtime = RpcRuntime.start(1, threads);
-                RpcChannels channels = new RpcChannels(runtime, options.tls());
+                RpcChannels channels = ClusterAccess.channels(options.tls());
                 ForcedRecovery recovery = ForcedRecovery.open(
                         store,
                         invocation.flags().text("filerGroup"),

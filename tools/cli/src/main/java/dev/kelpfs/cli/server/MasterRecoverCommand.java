@@ -13,9 +13,6 @@ import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.rpc.RpcRuntime;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 
 /** The {@code weed master.recover} command. Specific to Kelp. */
 public final class MasterRecoverCommand {
@@ -51,10 +48,7 @@ public final class MasterRecoverCommand {
             int port = (int) invocation.flags().integer("port", 1, MAX_PORT, InvalidArgumentsException::new);
             int skipped = (int)
                     invocation.flags().integer("skipVolumeIds", 1, MAX_SKIPPED_IDS, InvalidArgumentsException::new);
-            try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-                    RpcRuntime runtime = RpcRuntime.start(1, threads);
-                    RpcChannels channels =
-                            new RpcChannels(runtime, ClusterAccess.tls(invocation, tool::printMessage))) {
+            try (RpcChannels channels = ClusterAccess.channels(ClusterAccess.tls(invocation, tool::printMessage))) {
                 MasterRecovery.Result result = new MasterRecovery(
                                 MasterRecovery.stateDirectory(LocalPath.of(directory), port),
                                 context.disk().get(),
