@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The {@code weed autocomplete} command. Source: docs/protocol/command-line.md, Other commands. */
-public final class AutocompleteCommand {
+final class AutocompleteCommand {
     private static final String INSTALL = "install";
 
     private AutocompleteCommand() {}
@@ -22,7 +22,7 @@ public final class AutocompleteCommand {
      *
      * @param commands all subcommands, including this one
      */
-    public static Command of(FlagTable globalFlags, Supplier<List<Command>> commands) {
+    static Command of(FlagTable globalFlags, Supplier<List<Command>> commands) {
         return Command.named("autocomplete", "print or install shell completion")
                 .example("bash")
                 .description("""

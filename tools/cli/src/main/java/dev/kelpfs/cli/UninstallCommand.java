@@ -8,8 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The {@code weed autocomplete.uninstall} command. Source: docs/protocol/command-line.md, Other commands. */
-public final class UninstallCommand {
-    public static final Command COMMAND = Command.named("autocomplete.uninstall", "remove shell completion")
+final class UninstallCommand {
+    static final Command COMMAND = Command.named("autocomplete.uninstall", "remove shell completion")
             .description("Removes the bash, zsh and fish scripts installed by weed autocomplete. Other scripts are left"
                     + " alone.")
             .quiet()

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Exchanges an identity provider's token for the permissions of a role or policies using
  * {@code AssumeRoleWithWebIdentity}, so that there is a single authorization path. Thread-safe.
  */
-public final class ProviderLogins implements LoginRenewal {
+final class ProviderLogins implements LoginRenewal {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderLogins.class);
     private static final String ACTION = "AssumeRoleWithWebIdentity";
     private static final int MAX_SESSION_SECONDS = 43_200;
@@ -47,7 +47,7 @@ public final class ProviderLogins implements LoginRenewal {
     private final StoredIdentities identities;
     private final InstantSource clock;
 
-    public ProviderLogins(
+    ProviderLogins(
             List<ProviderLogin> all,
             AuthorizationCodeFlow flow,
             IamApi iam,
@@ -60,11 +60,11 @@ public final class ProviderLogins implements LoginRenewal {
         this.clock = clock;
     }
 
-    public List<ProviderLogin> all() {
+    List<ProviderLogin> all() {
         return all;
     }
 
-    public Optional<ProviderLogin> named(String name) {
+    Optional<ProviderLogin> named(String name) {
         return all.stream().filter(each -> each.name().equals(name)).findFirst();
     }
 

@@ -21,11 +21,11 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Handles the redirect to an identity provider and its callback. */
-public final class ProviderPages {
+final class ProviderPages {
     /** Path that redirects to the provider. */
-    public static final String AUTHORIZE_PATH = "login-sso";
+    static final String AUTHORIZE_PATH = "login-sso";
     /** Callback path that the provider redirects the browser to. */
-    public static final String CALLBACK_PATH = "login-callback";
+    static final String CALLBACK_PATH = "login-callback";
 
     private static final int SECRET_BYTES = 32;
     private static final int MINUTES = 10;
@@ -40,10 +40,10 @@ public final class ProviderPages {
      *
      * @param prefix path prefix that a proxy forwards without stripping
      */
-    public record ConsoleLocation(int port, String prefix) {}
+    record ConsoleLocation(int port, String prefix) {}
 
     /** Handles the login outcome; implemented by the login page. */
-    public interface Outcome {
+    interface Outcome {
         Response begin(Request request, LoginGrant grant);
 
         /** Shows why the login failed. */
@@ -52,7 +52,7 @@ public final class ProviderPages {
         boolean isSecure(Request request);
     }
 
-    public ProviderPages(ProviderLogins logins, RandomGenerator random, ConsoleLocation location) {
+    ProviderPages(ProviderLogins logins, RandomGenerator random, ConsoleLocation location) {
         this.logins = logins;
         this.random = random;
         this.location = location;
@@ -63,7 +63,7 @@ public final class ProviderPages {
     }
 
     /** Renders the provider links on the login page. */
-    public Html links() {
+    Html links() {
         return Html.join(logins.all().stream()
                 .map(each -> Html.of("""
                 <p class="stack"><a class="button" href="{}">Log in with {}</a></p>
@@ -75,7 +75,7 @@ public final class ProviderPages {
      *
      * @param loginMethod the session's login method
      */
-    public Html afterLogout(String loginMethod) {
+    Html afterLogout(String loginMethod) {
         return logins.all().stream()
                 .filter(each -> each.title().equals(loginMethod))
                 .findFirst()
@@ -87,7 +87,7 @@ public final class ProviderPages {
     }
 
     /** Redirects the browser to a provider. */
-    public Response authorize(Request request, Outcome outcome) {
+    Response authorize(Request request, Outcome outcome) {
         Optional<ProviderLogin> provider =
                 logins.named(request.parameter("provider").orElse(""));
         if (provider.isEmpty()) return outcome.reject(404, "Unknown identity provider.");
@@ -133,7 +133,7 @@ public final class ProviderPages {
     }
 
     /** Handles the provider's callback and logs the user in. */
-    public Response callback(Request request, Outcome outcome) {
+    Response callback(Request request, Outcome outcome) {
         Response response = handleCallback(request, outcome);
         // Login attempts are single-use, so clear the cookie.
         return response.addHeader("Set-Cookie", cookie() + "=; HttpOnly; SameSite=Lax; Max-Age=0");

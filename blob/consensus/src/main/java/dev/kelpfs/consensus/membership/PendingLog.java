@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * A placeholder for a master's log until its cluster is known: it is empty, has no leader and rejects all commands.
  * {@link #setLog} installs the real log, and may replace it later. Thread-safe.
  */
-public final class PendingLog implements StateLog {
+final class PendingLog implements StateLog {
     private static final Leadership NO_LEADER = new Leadership.Following(0, Optional.empty());
 
     /** The empty state that readers see until the real log is installed. */
@@ -36,7 +36,7 @@ public final class PendingLog implements StateLog {
     /**
      * Installs the real log, which is closed with this object. The caller must already have closed any previous log.
      */
-    public void setLog(StateLog log) {
+    void setLog(StateLog log) {
         List<Consumer<Leadership>> all;
         synchronized (this) {
             delegate = log;

@@ -14,10 +14,10 @@ import org.apache.ratis.server.leader.LogAppender;
  * Makes the Raft library send its messages through {@link GrpcTransport}. The class and its constructor are public
  * because the library instantiates it reflectively.
  */
-public final class GrpcRpcType implements RpcType {
+final class GrpcRpcType implements RpcType {
     private static final String WIRING = "kelp.transport";
 
-    public GrpcRpcType() {}
+    GrpcRpcType() {}
 
     /**
      * Wraps the transport's dependencies in Raft library parameters, which is how they reach the reflectively created

@@ -11,7 +11,7 @@ import javax.management.MBeanServerDelegate;
  * connects. The library tolerates the failed registration. If a JMX client has already connected, the bean is
  * registered as usual.
  */
-public final class JmxRegistrationBypass extends MBeanServerBuilder {
+final class JmxRegistrationBypass extends MBeanServerBuilder {
     /**
      * The system property that selects the JVM's MBean server builder. It is only set while Raft is starting, because
      * the JVM threads that serve JMX would be unable to load this class.

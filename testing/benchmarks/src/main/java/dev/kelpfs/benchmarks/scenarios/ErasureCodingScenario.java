@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.util.SplittableRandom;
 
 /** Reed-Solomon coding on one core against a memory copy, and encoding a 1 GiB volume against its disk I/O alone. */
-public final class ErasureCodingScenario implements Scenario {
+final class ErasureCodingScenario implements Scenario {
     private static final int SHARD_BYTES = 256 << 10;
     private static final int PASSES = 400;
     private static final int LAST_TEN_SHARDS = 0x3ff0;

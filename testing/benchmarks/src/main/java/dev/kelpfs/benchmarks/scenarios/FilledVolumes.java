@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Creates populated volumes without a server. */
-public final class FilledVolumes {
+final class FilledVolumes {
     private FilledVolumes() {}
 
     /**
@@ -22,8 +22,7 @@ public final class FilledVolumes {
      * @param content the content of every file
      * @return the ids of all files
      */
-    public static List<FileId> fill(Path directory, int volumes, int files, byte[] content, Ticker ticker)
-            throws IOException {
+    static List<FileId> fill(Path directory, int volumes, int files, byte[] content, Ticker ticker) throws IOException {
         List<FileId> ids = new ArrayList<>(files);
         ByteBuffer data = ByteBuffer.allocateDirect(content.length).put(content).flip();
         try (OpenedStore store = OpenedStore.open(RealDisk.create(), directory, ticker)) {

@@ -22,7 +22,7 @@ import java.util.Optional;
  *
  * @param files number of files, including deleted ones
  */
-public record ManyFiles(Path directory, long files) {
+record ManyFiles(Path directory, long files) {
     public static final int VOLUMES = 8;
     private static final int DATA_BYTES = 16;
     private static final int DELETE_ONE_IN = 3;

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Evicts files from the page cache, so that they are read from disk as after a reboot. */
-public final class PageCache {
+final class PageCache {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private PageCache() {}
@@ -20,7 +20,7 @@ public final class PageCache {
      *
      * @throws IOException if eviction fails
      */
-    public static void drop(Path directory, String suffix) throws IOException, InterruptedException {
+    static void drop(Path directory, String suffix) throws IOException, InterruptedException {
         List<Path> files;
         try (Stream<Path> all = Files.list(directory)) {
             files = all.filter(each -> each.toString().endsWith(suffix)).toList();

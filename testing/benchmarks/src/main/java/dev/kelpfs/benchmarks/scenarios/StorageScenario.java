@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.TreeSet;
 
 /** The storage engine on real files: appends, opening a large volume, and group commit. */
-public final class StorageScenario implements Scenario {
+final class StorageScenario implements Scenario {
     /** Group commit has a target only where a sync is slow enough to be the bottleneck. */
     private static final double MIN_SYNC_MILLIS = 1;
 
@@ -23,7 +23,7 @@ public final class StorageScenario implements Scenario {
     private final Duration duration;
     private final Duration delay;
 
-    public StorageScenario(Options options) {
+    StorageScenario(Options options) {
         needles = options.number("needles", 10_000_000, 1, 100_000_000);
         duration = Duration.ofSeconds(options.number("seconds", 2, 1, 600));
         writers = options.number("writers", 64, 1, 1_000);

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
  * A time series chart, drawn by the page's script. A text summary and a table serve screen readers and browsers without
  * JavaScript.
  */
-public final class Chart {
+final class Chart {
     private static final int TABLE_ROWS = 12;
 
     private Chart() {}
 
     /** One series in a chart. */
-    public record Line(ChartMetric metric, String name) {}
+    record Line(ChartMetric metric, String name) {}
 
     /**
      * Renders a chart.
@@ -28,7 +28,7 @@ public final class Chart {
      * @param title caption above the chart
      * @param measured samples in chronological order
      */
-    public static Html of(String title, Span span, List<HistoryRow> measured, List<Line> lines) {
+    static Html of(String title, Span span, List<HistoryRow> measured, List<Line> lines) {
         List<HistoryRow> rows = withGaps(span, measured);
         if (rows.size() < 2) {
             return Html.of("""
