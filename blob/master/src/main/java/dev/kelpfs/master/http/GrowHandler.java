@@ -15,18 +15,8 @@ import java.util.OptionalLong;
  * Handles {@code /vol/grow}, which creates volumes on demand. Source: docs/protocol/master.md, Managing volumes over
  * HTTP.
  */
-final class GrowHandler {
+record GrowHandler(VolumeGrower grower, LiveTopology topology, AssignParameters.Defaults defaults) {
     private static final int MAX_SECONDS = 120;
-
-    private final VolumeGrower grower;
-    private final LiveTopology topology;
-    private final AssignParameters.Defaults defaults;
-
-    GrowHandler(VolumeGrower grower, LiveTopology topology, AssignParameters.Defaults defaults) {
-        this.grower = grower;
-        this.topology = topology;
-        this.defaults = defaults;
-    }
 
     Response grow(MasterParameters parameters) throws InterruptedException {
         GrowthRequest request;

@@ -24,7 +24,7 @@ import java.util.Set;
  *
  * <p>Source: docs/protocol/volume-server.md, Volumes on other servers.
  */
-final class ProxiedRead {
+record ProxiedRead(PeerClient peers) {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int MAX_REDIRECTS = 3;
     private static final int MIN_ERROR_STATUS = 400;
@@ -43,12 +43,6 @@ final class ProxiedRead {
             "expect",
             "date",
             "server");
-
-    private final PeerClient peers;
-
-    ProxiedRead(PeerClient peers) {
-        this.peers = peers;
-    }
 
     /**
      * Fetches a file from the given server.

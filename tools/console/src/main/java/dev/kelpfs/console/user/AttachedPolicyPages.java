@@ -15,14 +15,8 @@ import java.util.List;
 import java.util.Set;
 
 /** The policies of a user or group: attaches and detaches managed policies, and edits inline policies. */
-final class AttachedPolicyPages {
+record AttachedPolicyPages(Iam iam) {
     private static final String MAX_ITEMS = "1000";
-
-    private final Iam iam;
-
-    AttachedPolicyPages(Iam iam) {
-        this.iam = iam;
-    }
 
     List<Page> all() {
         return List.of(

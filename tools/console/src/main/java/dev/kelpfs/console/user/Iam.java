@@ -17,13 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Calls IAM actions as the logged-in user, who must have permission for them. Thread-safe. */
-final class Iam {
-    private final IamApi api;
-
-    Iam(IamApi api) {
-        this.api = api;
-    }
-
+record Iam(IamApi api) {
     /**
      * Calls an action.
      *

@@ -17,7 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /** Pages for managed policies, which can be attached to multiple users and groups. */
-final class PolicyPages {
+record PolicyPages(Iam iam) {
     static final String EXAMPLE = """
             {
               "Version": "2012-10-17",
@@ -31,12 +31,6 @@ final class PolicyPages {
             }
             """;
     private static final int CONFLICT = 409;
-
-    private final Iam iam;
-
-    PolicyPages(Iam iam) {
-        this.iam = iam;
-    }
 
     List<Page> all() {
         return List.of(
