@@ -170,6 +170,7 @@ enum RpcPermissions {
               Transact large
               Versions
               Resolve
+              Keys large
               Lock
             kelp_pb.EntriesStreams
               Create

@@ -7,6 +7,7 @@ import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
+import java.util.Optional;
 
 /**
  * Stores, reads and deletes chunks on volume servers. Implementations retry and fail over between replicas within a
@@ -29,6 +30,15 @@ public interface ChunkStore {
      *     servers are unreachable
      */
     FileId put(StoredForm chunk, Placement placement) throws IOException;
+
+    /**
+     * Like {@link #put}, for a chunk that is not encrypted.
+     *
+     * @return empty if nothing was sent, because this store accepts only encrypted chunks
+     */
+    default Optional<FileId> putPlaintext(StoredForm chunk, Placement placement) throws IOException {
+        return Optional.of(put(chunk, placement));
+    }
 
     /**
      * Opens a byte range of a chunk. The stream ends early if the chunk is shorter than the range.

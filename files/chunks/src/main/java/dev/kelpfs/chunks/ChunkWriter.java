@@ -90,8 +90,16 @@ public final class ChunkWriter {
             chunk.setETag(Base64.getEncoder().encodeToString(digest));
         }
         boolean gzipped = compressed.isPresent() && !format.encrypted();
-        FileId id = store.put(new ChunkStore.StoredForm(stored, gzipped, format.synced()), plan.placement());
-        return chunk.setFileId(id.toString()).build();
+        ChunkStore.StoredForm form = new ChunkStore.StoredForm(stored, gzipped, format.synced());
+        Optional<FileId> id = format.encrypted()
+                ? Optional.of(store.put(form, plan.placement()))
+                : store.putPlaintext(form, plan.placement());
+        if (id.isPresent()) return chunk.setFileId(id.get().toString()).build();
+        return store(
+                content,
+                md5,
+                offset,
+                plan.withFormat(new WritePlan.Format(format.chunkBytes(), format.mime(), true, format.synced())));
     }
 
     /** Stores a stream and commits it; see {@link ContentCommit}. */

@@ -7,6 +7,8 @@ import dev.kelpfs.core.Md5;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.filer.SSEType;
+import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -39,9 +41,14 @@ public final class EntryContent {
                 && entry.getRemoteEntry().getRemoteSize() > 0;
     }
 
-    /** Returns whether the content was encrypted by an S3 gateway, in which case only gateways can read it. */
+    /** Returns whether the content was encrypted by an S3 gateway, in which case its stored bytes are not its content. */
     public static boolean isEncryptedByGateway(Entry entry) {
         return entry.getChunksList().stream().anyMatch(chunk -> chunk.getSseTypeValue() != 0);
+    }
+
+    /** Returns whether the content is encrypted with a customer's key (SSE-C), which only S3 requests can supply. */
+    public static boolean needsCustomerKey(Entry entry) {
+        return entry.getChunksList().stream().anyMatch(chunk -> chunk.getSseType() == SSEType.SSE_C);
     }
 
     /** Returns the end offset of the last chunk, or 0 if there are no chunks. */
@@ -51,7 +58,7 @@ public final class EntryContent {
         return end;
     }
 
-    /** Returns the unquoted ETag, or empty if the only chunk has no usable digest. */
+    /** Returns the unquoted ETag, which looks like an MD5 only if it is one, or empty if the only chunk has an invalid digest. */
     public static Optional<String> etag(Entry entry) {
         List<FileChunk> chunks = entry.getChunksList();
         if (chunks.isEmpty() && entry.getRemoteEntry().getRemoteSize() > 0) {
@@ -59,7 +66,8 @@ public final class EntryContent {
         }
         ByteString md5 = entry.getAttributes().getMd5();
         if (!md5.isEmpty()) return Optional.of(HexFormat.of().formatHex(md5.toByteArray()));
-        if (chunks.size() == 1) {
+        boolean isDense = isDense(chunks, size(entry)) || !entry.getContent().isEmpty();
+        if (chunks.size() == 1 && isDense && !isCut(chunks.get(0))) {
             byte[] digest = digest(chunks.get(0));
             return digest.length == 0
                     ? Optional.empty()
@@ -75,8 +83,31 @@ public final class EntryContent {
                             : ChunkIds.of(chunk)
                                     .map(id -> id.toString().getBytes(US_ASCII))
                                     .orElse(digest));
+            if (!isDense) combined.update(longs(chunk.getOffset(), chunk.getSize(), chunk.getModifiedTsNs()));
         }
+        if (!isDense || chunks.stream().anyMatch(EntryContent::isCut)) combined.update(longs(size(entry)));
         return Optional.of(HexFormat.of().formatHex(combined.digest()) + "-" + chunks.size());
+    }
+
+    /** Returns whether the chunks follow each other up to the end of the file, so that their digests identify it. */
+    private static boolean isDense(List<FileChunk> chunks, long size) {
+        long end = 0;
+        for (FileChunk chunk : chunks) {
+            if (chunk.getOffset() != end) return false;
+            end += chunk.getSize();
+        }
+        return end == size;
+    }
+
+    /** Returns whether a chunk may have been truncated, which removes its digest. */
+    private static boolean isCut(FileChunk chunk) {
+        return chunk.getETag().isEmpty();
+    }
+
+    private static byte[] longs(long... values) {
+        ByteBuffer bytes = ByteBuffer.allocate(values.length * Long.BYTES);
+        bytes.asLongBuffer().put(values);
+        return bytes.array();
     }
 
     /** Returns the digest of a chunk, or an empty array if it is missing or invalid. */

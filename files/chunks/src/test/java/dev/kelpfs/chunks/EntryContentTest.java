@@ -7,6 +7,7 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.RemoteEntry;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests that sizes and ETags match what SeaweedFS clients expect. */
@@ -64,19 +65,6 @@ class EntryContentTest {
     }
 
     @Test
-    void singleChunkWithoutDigestHasNoEtag() {
-        Entry.Builder entry =
-                Entry.newBuilder().addChunks(FileChunk.newBuilder().setSize(3));
-        assertThat(EntryContent.etag(entry.build())).isEmpty();
-        assertThat(EntryContent.etag(
-                        entry.setChunks(0, FileChunk.newBuilder().setSize(3).setETag("\"not base64\""))
-                                .build()))
-                .isEmpty();
-        assertThat(EntryContent.etag(entry.addChunks(FileChunk.newBuilder()).build()))
-                .contains("d41d8cd98f00b204e9800998ecf8427e-2");
-    }
-
-    @Test
     void encryptedFilesHaveDistinctEtags() {
         Entry.Builder entry = Entry.newBuilder()
                 .addChunks(FileChunk.newBuilder().setFileId("3,01637037d6"))
@@ -87,5 +75,43 @@ class EntryContentTest {
                                 .build())
                 .orElseThrow();
         assertThat(second).isNotEqualTo(first).endsWith("-2");
+    }
+
+    @Test
+    void singleChunkWithInvalidDigestHasNoEtag() {
+        Entry.Builder entry =
+                Entry.newBuilder().addChunks(FileChunk.newBuilder().setSize(3).setETag("\"not base64\""));
+        assertThat(EntryContent.etag(entry.build())).isEmpty();
+    }
+
+    /** Regression test: the ETag of a truncated file stayed the same, or was the MD5 of other content. */
+    @Test
+    void resizedFilesGetDistinctEtagsThatAreNoMd5() {
+        FileChunk whole = FileChunk.newBuilder()
+                .setFileId("3,01637037d6")
+                .setSize(3)
+                .setETag("kAFQmDzST7DWlj99KOF/cg==")
+                .build();
+        FileChunk cut = whole.toBuilder().clearETag().setSize(2).build();
+        assertThat(etag(3, whole)).isEqualTo("900150983cd24fb0d6963f7d28e17f72");
+        assertThat(List.of(
+                        etag(4, whole),
+                        etag(5, whole),
+                        etag(4, whole.toBuilder().setOffset(1).build()),
+                        etag(2, cut),
+                        etag(3, cut),
+                        etag(1, cut.toBuilder().setSize(1).build()),
+                        etag(0),
+                        etag(7)))
+                .doesNotHaveDuplicates()
+                .allMatch(etag -> etag.matches("[0-9a-f]{32}-[01]"));
+    }
+
+    private static String etag(long size, FileChunk... chunks) {
+        return EntryContent.etag(Entry.newBuilder()
+                        .setAttributes(FuseAttributes.newBuilder().setFileSize(size))
+                        .addAllChunks(List.of(chunks))
+                        .build())
+                .orElseThrow();
     }
 }

@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The extended attributes in which S3 gateways describe an object's content: ETag, checksums and parts. Stateless.
+ * The extended attributes in which S3 gateways describe an object's content: ETag, checksums, parts, keys and metadata. Stateless.
  *
  * <p>Source: docs/protocol/s3.md, Object attributes.
  */
@@ -19,6 +19,31 @@ public final class ContentAttributes {
     private static final List<String> NOT_COPIED =
             List.of("seaweed-x-amz-", "x-seaweedfs-", "kelp-", "x-amz-server-side-encryption");
 
+    /** Keys, versions, locks and events, which only the filer and S3 gateways may set. */
+    private static final List<String> VERSION_PREFIXES = List.of(
+            "x-seaweedfs-sse-",
+            "x-amz-server-side-encryption",
+            "kelp-encrypted-parts",
+            "seaweed-x-amz-version-id",
+            "seaweed-x-amz-delete-marker",
+            "seaweed-x-amz-noncurrent-",
+            "seaweed-x-amz-object-lock-mode",
+            "seaweed-x-amz-retention-",
+            "seaweed-x-amz-legal-hold",
+            "kelp-event-origin",
+            "kelp-write-");
+
+    /** What the writer of an object states about it. */
+    private static final List<String> METADATA_PREFIXES = List.of(
+            "content-encoding",
+            "content-disposition",
+            "content-language",
+            "cache-control",
+            "expires",
+            "x-amz-",
+            "seaweed-x-amz-acl",
+            "seaweed-x-amz-owner");
+
     private ContentAttributes() {}
 
     /**
@@ -26,11 +51,34 @@ public final class ContentAttributes {
      * would make caches serve the old content, and clients that verify checksums would reject the new content.
      */
     public static Entry.Builder remove(Entry.Builder file) {
+        return remove(file, PREFIXES);
+    }
+
+    /** Removes the attributes that belong to one stored version, and so never apply to a copy or a later version. */
+    public static Entry.Builder withoutVersion(Entry.Builder file) {
+        return remove(remove(file), VERSION_PREFIXES);
+    }
+
+    /** Removes all that described the old content from a file whose content is replaced. The file's own extended attributes and WebDAV properties remain. */
+    public static Entry.Builder forNewContent(Entry.Builder file) {
+        return remove(withoutVersion(file), METADATA_PREFIXES);
+    }
+
+    /** Returns whether {@link #withoutVersion} removes an attribute. */
+    public static boolean belongsToVersion(String name) {
+        return matches(name, PREFIXES) || matches(name, VERSION_PREFIXES);
+    }
+
+    private static Entry.Builder remove(Entry.Builder file, List<String> prefixes) {
         for (String name : List.copyOf(file.getExtendedMap().keySet())) {
-            String lower = name.toLowerCase(Locale.ROOT);
-            if (PREFIXES.stream().anyMatch(lower::startsWith)) file.removeExtended(name);
+            if (matches(name, prefixes)) file.removeExtended(name);
         }
         return file;
+    }
+
+    private static boolean matches(String name, List<String> prefixes) {
+        String lower = name.toLowerCase(Locale.ROOT);
+        return prefixes.stream().anyMatch(lower::startsWith);
     }
 
     /**

@@ -31,6 +31,11 @@ public final class EntryMode {
         return kind(entry.getAttributes().getFileMode()) == '-';
     }
 
+    /** Returns whether the entry is a file with content, rather than a directory, link or special file. */
+    public static boolean isRegular(Entry entry) {
+        return kind(entry.getAttributes().getFileMode()) == '-';
+    }
+
     /** Formats a mode like {@code ls -l}, for example {@code drwxr-xr-x}. */
     public static String text(int mode) {
         StringBuilder text = new StringBuilder(10).append(kind(mode));

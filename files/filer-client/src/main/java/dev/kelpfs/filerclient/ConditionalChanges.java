@@ -31,6 +31,9 @@ import java.util.concurrent.TimeUnit;
  * <p>Source: docs/protocol/filer.md, Conditional changes.
  */
 public final class ConditionalChanges {
+    /** How long to wait for a change for which the filer copies data, such as the rename of a large version. */
+    private static final int MAX_COPY_MINUTES = 60;
+
     private final FilerCalls calls;
     private final UnaryStreamPool<ConditionalCreate, EntryOutcome> creations =
             new UnaryStreamPool<>(EntriesGrpc.getCreateMethod());
@@ -84,7 +87,13 @@ public final class ConditionalChanges {
     }
 
     private EntryOutcome change(String operation, FilerCalls.Change<EntryOutcome> change) throws FilerException {
-        return calls.change(operation, List.of(), WithoutIds.FAIL, change, outcome -> outcome);
+        EntryOutcome first = calls.change(operation, List.of(), WithoutIds.FAIL, change, outcome -> outcome);
+        if (!first.getNeedsTime()) return first;
+        FilerCalls.Change<EntryOutcome> patient = (filer, address, id) -> change.send(
+                filer.withDeadlineAfter(MAX_COPY_MINUTES, TimeUnit.MINUTES),
+                address,
+                id.toBuilder().setIsPatient(true).build());
+        return calls.change(operation, List.of(), WithoutIds.FAIL, patient, outcome -> outcome);
     }
 
     /**
@@ -133,11 +142,14 @@ public final class ConditionalChanges {
         change("transaction on " + begin.getPathsList(), (filer, address, id) -> {
             EntriesStub stub = EntriesGrpc.newStub(filer.getChannel())
                     .withDeadline(filer.getCallOptions().getDeadline());
+            failed[0] = null;
             try {
                 Transaction.run(
                         stub, begin.toBuilder().setId(id).build(), transaction -> results.add(step.run(transaction)));
             } catch (IOException e) {
                 failed[0] = e;
+                if (e instanceof FilerException rejected && rejected.needsTime())
+                    return EntryOutcome.newBuilder().setNeedsTime(true).build();
             }
             return EntryOutcome.getDefaultInstance();
         });

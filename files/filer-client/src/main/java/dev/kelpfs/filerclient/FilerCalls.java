@@ -16,14 +16,17 @@ import dev.kelpfs.wire.kelp.ChangeReceipt;
 import dev.kelpfs.wire.kelp.EntriesGrpc;
 import dev.kelpfs.wire.kelp.EntriesGrpc.EntriesBlockingStub;
 import dev.kelpfs.wire.kelp.EntryOutcome;
+import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +65,23 @@ final class FilerCalls implements AutoCloseable {
     private final Outage outage;
     private final ChangeSessions sessions;
 
+    /** The channels with the view's header, which must stay the same objects for pooled streams. */
+    private final Map<ServerAddress, Map.Entry<Channel, Channel>> viewChannels = new ConcurrentHashMap<>();
+
+    private final boolean isFileView;
+
+    /** Creates calls that ask for the {@linkplain FileViewHeader file view}, and share the connections of these. */
+    FilerCalls(FilerCalls stored) {
+        this.options = stored.options;
+        this.channels = stored.channels;
+        this.choice = stored.choice;
+        this.sessions = stored.sessions;
+        this.outage = stored.outage;
+        this.isFileView = true;
+    }
+
     FilerCalls(FilerClientOptions options, RpcChannels channels) {
+        this.isFileView = false;
         this.options = options;
         this.channels = channels;
         this.choice = new FilerChoice(options.filers(), channels);
@@ -272,7 +291,15 @@ final class FilerCalls implements AutoCloseable {
 
     /** Returns a stub without a deadline, for streaming requests. */
     SeaweedFilerBlockingStub stubWithoutDeadline(ServerAddress filer) {
-        return SeaweedFilerGrpc.newBlockingStub(channels.to(filer));
+        Channel channel = channels.to(filer);
+        if (!isFileView) return SeaweedFilerGrpc.newBlockingStub(channel);
+        return SeaweedFilerGrpc.newBlockingStub(viewChannels
+                .compute(
+                        filer,
+                        (address, known) -> known != null && known.getKey().equals(channel)
+                                ? known
+                                : Map.entry(channel, FileViewHeader.addTo(channel)))
+                .getValue());
     }
 
     /** Returns the filer that last responded; initially the first in the list. */

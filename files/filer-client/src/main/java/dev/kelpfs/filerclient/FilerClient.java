@@ -42,6 +42,8 @@ import dev.kelpfs.wire.filer.UpdateEntryResponse;
 import dev.kelpfs.wire.kelp.AssignedData;
 import dev.kelpfs.wire.kelp.DirectoryVersionsRequest;
 import dev.kelpfs.wire.kelp.FileLockRequest;
+import dev.kelpfs.wire.kelp.KeyRange;
+import dev.kelpfs.wire.kelp.KeysRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -82,6 +84,8 @@ public final class FilerClient implements AutoCloseable {
     private final FileData data;
     private final AtomicLong lockSequence = new AtomicLong();
     private final KelpExtensions extensions = new KelpExtensions();
+    private final FilerClient stored;
+    private final FilerClient fileView;
 
     private FilerClient(FilerClientOptions options, Function<FileId, String> readTokens) {
         this.threads = Executors.newCachedThreadPool(DaemonThreads.named("kelp-filer-client"));
@@ -90,6 +94,19 @@ public final class FilerClient implements AutoCloseable {
         this.calls = new FilerCalls(options, channels);
         this.conditional = new ConditionalChanges(calls);
         this.data = new FileData(this, options, threads, readTokens);
+        this.stored = this;
+        this.fileView = new FilerClient(this, options, readTokens);
+    }
+
+    private FilerClient(FilerClient stored, FilerClientOptions options, Function<FileId, String> readTokens) {
+        this.threads = stored.threads;
+        this.runtime = stored.runtime;
+        this.channels = stored.channels;
+        this.calls = new FilerCalls(stored.calls);
+        this.conditional = new ConditionalChanges(calls);
+        this.data = new FileData(this, options, threads, readTokens);
+        this.stored = stored;
+        this.fileView = this;
     }
 
     /** Creates a client. Nothing is sent until the first request. */
@@ -105,6 +122,27 @@ public final class FilerClient implements AutoCloseable {
      */
     public static FilerClient connect(FilerClientOptions options, Function<FileId, String> readTokens) {
         return new FilerClient(options, readTokens);
+    }
+
+    /**
+     * Returns a client whose lookups, listings, deletions, renames, transactions and subscriptions see files as the rules of their buckets present them: the latest version under its own name. It shares this client's connections, and closing either closes both.
+     *
+     * <p>Source: docs/protocol/filer.md, The file view.
+     */
+    public FilerClient fileView() {
+        return fileView;
+    }
+
+    /** Returns the keys for a range of a file that an S3 gateway or the filer has encrypted. Needs a Kelp filer. */
+    public List<KeyRange> keys(Entry file, long offset, long length) throws FilerException {
+        KeysRequest request = KeysRequest.newBuilder()
+                .setFile(file)
+                .setOffset(offset)
+                .setLength(length)
+                .build();
+        return calls.call(
+                "key request for " + file.getName(),
+                (filer, address) -> entries(filer).keys(request).getRangesList());
     }
 
     /** Returns the accessor for file data. */
@@ -475,7 +513,8 @@ public final class FilerClient implements AutoCloseable {
     /** Cancels all in-flight requests. */
     @Override
     public void close() {
-        data.close();
+        stored.data.close();
+        fileView.data.close();
         calls.close();
         channels.close();
         runtime.close();

@@ -57,6 +57,7 @@ public final class FilerException extends IOException implements Rejection {
     private final String explanation;
     private final boolean isAfterUnansweredAttempt;
     private transient @Nullable Doubt doubt;
+    private boolean needsTime;
 
     /** A change that failed without a known outcome, which a filer can decide once one responds again. */
     public interface Doubt {
@@ -134,7 +135,13 @@ public final class FilerException extends IOException implements Rejection {
             case ENTRY_CROSS_BUCKET -> Reason.CROSS_BUCKET;
             default -> Reason.REJECTED;
         };
-        throw new FilerException(reason, outcome.getReason());
+        FilerException rejected = new FilerException(reason, outcome.getReason());
+        rejected.needsTime = outcome.getNeedsTime();
+        throw rejected;
+    }
+
+    boolean needsTime() {
+        return needsTime;
     }
 
     /** Returns the exception for a change that failed, but may have been committed. */

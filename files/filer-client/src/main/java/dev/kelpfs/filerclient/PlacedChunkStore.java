@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Stores the chunks of one path on volumes selected by the filer's rules. Reads and deletes are independent of the
@@ -37,10 +38,19 @@ final class PlacedChunkStore implements ChunkStore {
     }
 
     @Override
+    public Optional<FileId> putPlaintext(StoredForm chunk, Placement placement) throws IOException {
+        AssignedData first = filer.assign(path, placement);
+        return first.getEncrypted() ? Optional.empty() : Optional.of(put(chunk, placement, first));
+    }
+
+    @Override
     public FileId put(StoredForm chunk, Placement placement) throws IOException {
+        return put(chunk, placement, filer.assign(path, placement));
+    }
+
+    private FileId put(StoredForm chunk, Placement placement, AssignedData first) throws IOException {
         NewFile plain = NewFile.of(chunk.bytes());
         NewFile file = chunk.gzipped() ? plain.gzipped() : plain;
-        AssignedData first = filer.assign(path, placement);
         NewFile sent = chunk.synced() || first.getSynced() ? file.synced() : file;
         return client.put(assignment(first.getPlace(), placement), chunk.bytes().length, new UploadSteps<FileId>() {
             @Override

@@ -5,6 +5,7 @@ import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.http.HttpSettings;
+import dev.kelpfs.filesystem.encryption.KeySource;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.flags.Setting;
 import dev.kelpfs.flags.SettingSource;
@@ -44,6 +45,9 @@ public final class FilerConfig extends ServerConfig<FilerConfig> {
 
     /** Which remote storage endpoints may be accessed. */
     public static final Setting<EndpointPolicy> REMOTE_ENDPOINTS = TABLE.value(EndpointPolicy.CONFIGURED);
+
+    /** The keys for server-side encryption, which must be those of the S3 gateways. */
+    public static final Setting<KeySource> ENCRYPTION = TABLE.value(KeySource.FILER);
 
     public static final Setting<String> GROUP = TABLE.flag(
             Flag.text(

@@ -28,7 +28,8 @@ import dev.kelpfs.filer.rpc.EntryStreams;
 import dev.kelpfs.filer.rpc.FileLockRouter;
 import dev.kelpfs.filer.rpc.FilerGroupCalls;
 import dev.kelpfs.filer.rpc.FilerService;
-import dev.kelpfs.filesystem.LocalFiles;
+import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.ClusterData;
 import dev.kelpfs.filesystem.data.DataDeletions;
 import dev.kelpfs.filesystem.data.FileIdLeases;
@@ -38,6 +39,12 @@ import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.data.PeerVolumes;
 import dev.kelpfs.filesystem.data.RecordedChunkStore;
 import dev.kelpfs.filesystem.data.SyncingStore;
+import dev.kelpfs.filesystem.encryption.KeySource;
+import dev.kelpfs.filesystem.encryption.ObjectKeys;
+import dev.kelpfs.filesystem.kms.KeyManagement;
+import dev.kelpfs.filesystem.local.LocalFileTree;
+import dev.kelpfs.filesystem.local.LocalFiles;
+import dev.kelpfs.filesystem.quota.BucketUsage;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
 import dev.kelpfs.http.client.PeerClient;
 import dev.kelpfs.namespace.BucketPaths;
@@ -201,10 +208,25 @@ public final class FilerServer {
         ClusterReadiness cluster = new ClusterReadiness(members, server.channels(), environment.ticker());
         Supplier<Optional<String>> readiness = () ->
                 group.map(FilerGroup::diskProblem).orElseGet(store::problem).or(cluster);
+        LocalFiles stored = new LocalFiles(
+                namespace,
+                log,
+                reader,
+                local,
+                peers,
+                remote,
+                files,
+                manifestWriter,
+                config.get(FilerConfig.BUCKETS),
+                config.get(FilerConfig.MASTERS),
+                readiness,
+                Optional.empty());
+        BucketFiles view = view(config, server, stored, manifests);
+        FileWriter viewWriter = files.encrypting(view::encrypts);
         FilerRoutes.Parts parts = new FilerRoutes.Parts(
                 server.readiness(readiness),
-                namespace,
-                files,
+                view,
+                viewWriter,
                 reader,
                 local,
                 remote,
@@ -240,6 +262,7 @@ public final class FilerServer {
                 store,
                 log,
                 namespace,
+                view,
                 manifestWriter,
                 new NamedLocks(log, environment.clock(), environment.random()),
                 fileLocks,
@@ -256,7 +279,7 @@ public final class FilerServer {
                 isStopping::get);
         server.grpc(FilerService.of(service));
         server.grpc(new DigestCalls(namespace, server.threads()));
-        EntriesService entries = new EntriesService(service, files);
+        EntriesService entries = new EntriesService(service, viewWriter);
         EntryStreams streams = new EntryStreams(entries);
         server.grpc(entries.intercepted());
         server.grpc(streams);
@@ -265,18 +288,7 @@ public final class FilerServer {
                     .conflict(log.signature(), _ -> false);
             if (conflict.isPresent()) throw new IOException(conflict.get());
         }
-        embedded.accept(new LocalFiles(
-                namespace,
-                log,
-                reader,
-                local,
-                peers,
-                remote,
-                files,
-                manifestWriter,
-                config.get(FilerConfig.BUCKETS),
-                config.get(FilerConfig.MASTERS),
-                readiness));
+        embedded.accept(stored.withView(Optional.of(view)));
         ServerAddress self = server.listen();
         server.addComponent(streams);
         // Signal open-ended streams to end before the port is closed; otherwise the port's shutdown would wait several
@@ -299,6 +311,27 @@ public final class FilerServer {
             placed.cancel(false);
             if (!placed.isCancelled()) registration.join().close();
         });
+    }
+
+    private static BucketFiles view(
+            FilerConfig config, ServerBuilder server, LocalFiles stored, ChunkManifests manifests) {
+        ServerEnvironment environment = server.environment();
+        FileTree tree = new LocalFileTree(stored);
+        KeySource source = config.get(FilerConfig.ENCRYPTION);
+        Optional<KeyManagement> kms = source.service()
+                .map(service -> server.addComponent(KeyManagement.start(service, environment.ticker())));
+        return new BucketFiles(new BucketFiles.Parts(
+                stored.namespace(),
+                stored.log(),
+                new BucketPaths(stored.buckets()),
+                tree,
+                stored.writer(),
+                stored.reader(),
+                manifests,
+                new ObjectKeys(tree, source, kms, environment.clock(), new SecureRandom()),
+                new BucketUsage(tree),
+                environment.clock(),
+                environment.random()));
     }
 
     private static FilerGroup openGroup(

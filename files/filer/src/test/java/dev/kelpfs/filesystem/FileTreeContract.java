@@ -43,6 +43,9 @@ abstract class FileTreeContract {
 
     abstract FileTree files();
 
+    /** Returns the same tree as an S3 gateway sees it. */
+    abstract FileTree stored();
+
     /** Returns the number of times that volume data has been synced to disk. */
     abstract long dataSyncs();
 
@@ -97,7 +100,8 @@ abstract class FileTreeContract {
             return path;
         };
         assertRejected(Reason.WRITE_ONCE, () -> files().change(List.of(path), deletion));
-        files().changeObjects(List.of(path), deletion);
+        assertRejected(Reason.WRITE_ONCE, () -> files().changeObjects(List.of(path), deletion));
+        stored().changeObjects(List.of(path), deletion);
         assertThat(files().find(path)).isEmpty();
     }
 

@@ -12,6 +12,7 @@ import dev.kelpfs.filer.http.HttpSettings;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
@@ -33,6 +34,7 @@ class FileTreeIT {
     private Server filer;
     private FileTree local;
     private RemoteFileTree remote;
+    private RemoteFileTree remoteStored;
     private KelpClient volumes;
 
     @BeforeAll
@@ -42,6 +44,7 @@ class FileTreeIT {
         filer = cluster.filer("names", config -> config.with(HttpSettings.CHUNK_BYTES, 1 << 20));
         local = new LocalFileTree(cluster.files());
         remote = RemoteFileTree.connect(FilerClientOptions.of(filer.address()), id -> "");
+        remoteStored = RemoteFileTree.connectStored(FilerClientOptions.of(filer.address()), id -> "");
         volumes = KelpClient.connect(ClientOptions.of(cluster.master()));
         cluster.setRules(filer, FileTreeContract.RULES);
     }
@@ -50,6 +53,7 @@ class FileTreeIT {
     void stop() throws IOException {
         volumes.close();
         remote.close();
+        remoteStored.close();
         cluster.close();
         directory.close();
     }
@@ -87,6 +91,11 @@ class FileTreeIT {
         }
 
         @Override
+        FileTree stored() {
+            return new LocalFileTree(cluster.files().stored());
+        }
+
+        @Override
         long dataSyncs() {
             return cluster.dataSyncs();
         }
@@ -107,6 +116,11 @@ class FileTreeIT {
         @Override
         FileTree files() {
             return remote;
+        }
+
+        @Override
+        FileTree stored() {
+            return remoteStored;
         }
 
         @Override

@@ -11,6 +11,7 @@ import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filer.FilerCluster;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.fs.BlockPool;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.testkit.Await;

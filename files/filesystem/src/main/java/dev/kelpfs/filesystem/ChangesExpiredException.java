@@ -6,7 +6,7 @@ import java.io.IOException;
 public final class ChangesExpiredException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    ChangesExpiredException(String message) {
+    public ChangesExpiredException(String message) {
         super(message);
     }
 }

@@ -1,5 +1,7 @@
 package dev.kelpfs.filesystem;
 
+import dev.kelpfs.chunks.DecryptingStream;
+import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.content.ContentSource;
@@ -10,6 +12,7 @@ import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
+import dev.kelpfs.wire.kelp.KeyRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -62,6 +65,15 @@ public interface FileTree extends FileApi, EntryLookup {
     /** Wraps a chunk list in a {@link ContentSource} for use as a response body. */
     default ContentSource content(List<FileChunk> chunks, long bytes) {
         return StoredContent.of((from, count) -> open(chunks, from, count), bytes);
+    }
+
+    /** Returns a chunked file's content for use as a response body. It fails now if a key is unavailable. */
+    default ContentSource content(Entry file) throws IOException {
+        long bytes = EntryContent.size(file);
+        if (!EntryContent.isEncryptedByGateway(file)) return content(file.getChunksList(), bytes);
+        List<KeyRange> keys = keys(file, 0, bytes);
+        return StoredContent.of(
+                (from, count) -> new DecryptingStream(open(file.getChunksList(), from, count), keys, from), bytes);
     }
 
     /**

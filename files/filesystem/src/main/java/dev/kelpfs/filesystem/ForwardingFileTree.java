@@ -10,6 +10,7 @@ import dev.kelpfs.fs.Changes.Step;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.EntryModification;
+import dev.kelpfs.wire.kelp.KeyRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -145,5 +146,10 @@ public abstract class ForwardingFileTree implements FileTree {
     @Override
     public FileChunk storeChunk(EntryPath path, byte[] content, WriteSpec spec) throws IOException {
         return files.storeChunk(path, content, spec);
+    }
+
+    @Override
+    public List<KeyRange> keys(Entry file, long offset, long length) throws IOException {
+        return files.keys(file, offset, length);
     }
 }

@@ -70,14 +70,14 @@ public final class MemoryReads {
     }
 
     /** Returns whether the caller must not block. */
-    static boolean isActive() {
+    public static boolean isActive() {
         return CURRENT.isBound();
     }
 
     /**
      * Returns the entry that was looked up before this attempt started, or empty if {@code path} is a different path.
      */
-    static Optional<Entry> known(EntryPath path) {
+    public static Optional<Entry> known(EntryPath path) {
         MemoryReads reads = CURRENT.get();
         return reads.path.equals(path) ? reads.entry : Optional.empty();
     }
@@ -87,12 +87,13 @@ public final class MemoryReads {
         if (isActive()) throw wouldBlock();
     }
 
-    static WouldBlockException wouldBlock() {
+    /** Returns the exception that aborts the current attempt. */
+    public static WouldBlockException wouldBlock() {
         return WouldBlockException.INSTANCE;
     }
 
     /** Records the content that the response will carry. */
-    static void recordContent(List<FileChunk> chunks, long bytes) {
+    public static void recordContent(List<FileChunk> chunks, long bytes) {
         if (isActive())
             CURRENT.get().file = LocalContent.onlyChunk(chunks, bytes).map(id -> new SmallFile(id, bytes));
     }

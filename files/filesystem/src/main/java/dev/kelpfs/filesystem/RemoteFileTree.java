@@ -17,6 +17,7 @@ import dev.kelpfs.fs.FilerFiles;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.GetFilerConfigurationResponse;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
+import dev.kelpfs.wire.kelp.ConditionalRename;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -45,9 +46,9 @@ public final class RemoteFileTree extends FilerFiles implements FileTree, AutoCl
     private final List<DirectoryWatch> watches = new CopyOnWriteArrayList<>();
     private final GatewayCaches caches;
 
-    private RemoteFileTree(FilerClient filer, GetFilerConfigurationResponse settings) {
-        super(filer, List.of());
-        this.filer = filer;
+    private RemoteFileTree(FilerClient filer, GetFilerConfigurationResponse settings, boolean isFileView) {
+        super(filer, List.of(), isFileView);
+        this.filer = isFileView ? filer.fileView() : filer;
         this.caches = new GatewayCaches(directories -> filer.directoryVersions(directories, CHECK_TIMEOUT));
         this.buckets = EntryPath.parse(settings.getDirBuckets());
         this.masters =
@@ -63,11 +64,22 @@ public final class RemoteFileTree extends FilerFiles implements FileTree, AutoCl
      */
     public static RemoteFileTree connect(FilerClientOptions options, Function<FileId, String> readTokens)
             throws IOException {
+        return connect(options, readTokens, true);
+    }
+
+    /** Like {@link #connect}, but shows the entries as they are stored. This is for S3 gateways, which apply the buckets' rules themselves. */
+    public static RemoteFileTree connectStored(FilerClientOptions options, Function<FileId, String> readTokens)
+            throws IOException {
+        return connect(options, readTokens, false);
+    }
+
+    private static RemoteFileTree connect(
+            FilerClientOptions options, Function<FileId, String> readTokens, boolean isFileView) throws IOException {
         FilerClient client = FilerClient.connect(options, readTokens);
         try {
             GetFilerConfigurationResponse settings = settings(client, options);
             requireTransactions(client, options);
-            return new RemoteFileTree(client, settings);
+            return new RemoteFileTree(client, settings, isFileView);
         } catch (IOException | RuntimeException e) {
             client.close();
             throw e;
@@ -132,7 +144,13 @@ public final class RemoteFileTree extends FilerFiles implements FileTree, AutoCl
 
     @Override
     public void rename(EntryPath from, EntryPath to) throws IOException {
-        filer.rename(from.toString(), to.toString());
+        FilerException.requireAccepted(filer.conditionally()
+                .rename(ConditionalRename.newBuilder()
+                        .setFrom(from.toString())
+                        .setTo(to.toString())
+                        .setReplaces(true)
+                        .setCreatesParents(true)
+                        .build()));
     }
 
     @Override
@@ -156,7 +174,7 @@ public final class RemoteFileTree extends FilerFiles implements FileTree, AutoCl
     }
 
     /** Builds a subscription request for changes in the buckets directory. */
-    static SubscribeMetadataRequest changes(EntryPath buckets, long afterNanos) {
+    public static SubscribeMetadataRequest changes(EntryPath buckets, long afterNanos) {
         return SubscribeMetadataRequest.newBuilder()
                 .setClientName("s3")
                 .setPathPrefix(buckets + "/")

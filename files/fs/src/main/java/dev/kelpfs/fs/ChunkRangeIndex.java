@@ -34,7 +34,7 @@ record ChunkRangeIndex(Entry file, boolean isOrdered) {
             if (chunk.getOffset() + chunk.getSize() <= from) first = middle + 1;
             else high = middle;
         }
-        Entry.Builder part = Entry.newBuilder().setName(file.getName());
+        Entry.Builder part = Entry.newBuilder().setName(file.getName()).putAllExtended(file.getExtendedMap());
         for (int i = first; i < file.getChunksCount() && file.getChunks(i).getOffset() < to; i++)
             part.addChunks(file.getChunks(i));
         return part.build();

@@ -2,6 +2,7 @@ package dev.kelpfs.fs;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ContentCommit;
+import dev.kelpfs.chunks.DecryptingStream;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.entry.EntryMode;
@@ -13,6 +14,7 @@ import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.EntryModification;
+import dev.kelpfs.wire.kelp.KeyRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
@@ -25,7 +27,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The file tree of a cluster. {@link FilerFiles} reaches it over the network, and a filer offers it to the gateways in
- * its process. Symbolic links are not followed. Thread-safe. Calls block for a bounded time, except while waiting on
+ * its process. In a bucket, it shows the latest version of each object and applies the bucket's rules to every write (docs/design/buckets.md). Symbolic links are not followed. Thread-safe. Calls block for a bounded time, except while waiting on
  * the caller's streams.
  *
  * <p>All methods throw {@link IOException} if the filer or volume servers fail, and a {@link FilerException} with the
@@ -166,12 +168,12 @@ public interface FileApi {
     Entry fetch(EntryPath path, Entry entry) throws IOException;
 
     /**
-     * Like {@link #fetch}, for callers that use the stored bytes as they are.
+     * Like {@link #fetch}, for callers that go on to read or change the content.
      *
-     * @throws EncryptedContentException if those are not the file's content
+     * @throws EncryptedContentException if only an S3 client has its key
      */
     default Entry readable(EntryPath path, Entry entry) throws IOException {
-        if (EntryContent.isEncryptedByGateway(entry)) throw new EncryptedContentException(path);
+        if (EntryContent.needsCustomerKey(entry)) throw new EncryptedContentException(path);
         return fetch(path, entry);
     }
 
@@ -187,13 +189,20 @@ public interface FileApi {
                         .setLeastSize(1));
     }
 
-    /** Opens a byte range of chunked content. */
+    /** Returns the keys for a range of a file that is encrypted with server-managed keys. */
+    List<KeyRange> keys(Entry file, long offset, long length) throws IOException;
+
+    /** Opens a byte range of chunked content as it is stored, which may be encrypted. */
     InputStream open(List<FileChunk> chunks, long offset, long length) throws IOException;
 
-    /** Opens a byte range of a {@link #readable} file. */
+    /** Opens a byte range of a {@link #readable} file, and decrypts it if necessary. */
     default InputStream open(Entry file, long offset, long length) throws IOException {
         if (EntryContent.isRemoteOnly(file))
             throw new IOException("content of " + file.getName() + " exists only in remote storage");
+        if (EntryContent.isEncryptedByGateway(file)) {
+            List<KeyRange> keys = keys(file, offset, length);
+            return new DecryptingStream(open(file.getChunksList(), offset, length), keys, offset);
+        }
         if (file.getContent().isEmpty()) return open(file.getChunksList(), offset, length);
         return file.getContent()
                 .substring((int) offset, (int) (offset + length))

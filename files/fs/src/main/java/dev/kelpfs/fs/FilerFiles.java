@@ -22,6 +22,7 @@ import dev.kelpfs.wire.kelp.ConditionalRename;
 import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRefusal;
+import dev.kelpfs.wire.kelp.KeyRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Collection;
@@ -45,7 +46,16 @@ public class FilerFiles implements FileApi {
      * @param signatures identify this client in the events of its changes
      */
     public FilerFiles(FilerClient filer, List<Integer> signatures) {
-        this.filer = filer;
+        this(filer, signatures, true);
+    }
+
+    /**
+     * Creates a tree.
+     *
+     * @param isFileView false to see the entries as they are stored, which is for S3 gateways
+     */
+    protected FilerFiles(FilerClient filer, List<Integer> signatures, boolean isFileView) {
+        this.filer = isFileView ? filer.fileView() : filer;
         this.signatures = List.copyOf(signatures);
     }
 
@@ -227,6 +237,11 @@ public class FilerFiles implements FileApi {
     @Override
     public Entry fetch(EntryPath path, Entry entry) throws IOException {
         return EntryContent.isRemoteOnly(entry) ? client().fetchRemote(path.toString()) : entry;
+    }
+
+    @Override
+    public List<KeyRange> keys(Entry file, long offset, long length) throws IOException {
+        return client().keys(file, offset, length);
     }
 
     @Override

@@ -80,6 +80,7 @@ public final class ModifiedEntry {
     }
 
     private static void writeData(Entry.Builder entry, EntryModificationOrBuilder request, List<FileChunk> added) {
+        if (dropsContent(request)) ContentAttributes.forNewContent(entry);
         long size = EntryContent.size(entry.build());
         List<FileChunk> chunks = new ArrayList<>(entry.getChunksList());
         if (request.hasCutTo() && request.getCutTo() < size) {

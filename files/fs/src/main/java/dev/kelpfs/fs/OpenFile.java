@@ -9,6 +9,7 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Rejection;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.fs.DirtySegments.Segment;
 import dev.kelpfs.wire.filer.Entry;
@@ -96,6 +97,9 @@ public final class OpenFile {
     private long overwrittenBytes;
 
     private ByteString writer = ByteString.EMPTY;
+    /** Identifies the unfinished version that this file has created or committed; empty if there is none. */
+    private volatile ByteString draft;
+
     private long lease;
 
     /** Whether a failed commit may have taken effect, so that the entry may reference the uploaded chunks. */
@@ -116,6 +120,7 @@ public final class OpenFile {
         this.settings = settings;
         this.path = path;
         this.entry = entry;
+        this.draft = WriteAttributes.draftOf(entry);
         this.size = EntryContent.size(entry);
         this.dirty = new DirtySegments(settings.data.chunkBytes());
         this.uploads = new Uploads(files, settings, path);
@@ -319,7 +324,7 @@ public final class OpenFile {
     private void settle() throws IOException {
         if (doubt.isPresent() && doubt.get().isResolvable()) {
             files.beforeBlocking();
-            doubt.get().resolve().ifPresent(outcome -> reset(outcome.getEntry()));
+            doubt.get().resolve().ifPresent(outcome -> committed(outcome.getEntry()));
             isInDoubt = false;
         }
         doubt = Optional.empty();
@@ -426,18 +431,36 @@ public final class OpenFile {
      * @throws FilerException NOT_FOUND if the path no longer refers to this file
      */
     public boolean commit(EntryPath at, boolean durable) throws IOException {
-        return (pending == null && !durable) || send(at, durable, false);
+        return (pending == null && !durable)
+                || send(at, EntryModification.newBuilder().setDurable(durable).setStaysOpen(true));
     }
 
-    /** Like {@link #commit}, for a finished file: write-once rules start to apply, and its exclusive writer leaves. */
+    /**
+     * Like {@link #commit}, when the file is closed: in a bucket, all commits since the last close become one version and one event.
+     */
+    public boolean finish(EntryPath at) throws IOException {
+        try {
+            return !isUnfinished() || send(at, EntryModification.newBuilder());
+        } catch (FilerException e) {
+            if (pending != null || e.reason() != FilerException.Reason.NOT_FOUND) throw e;
+            // Whoever deleted or replaced the file has finished its draft.
+            draft = ByteString.EMPTY;
+            return true;
+        }
+    }
+
+    /** Returns whether {@link #finish} has anything to do. Thread-safe. */
+    public boolean isUnfinished() {
+        return pending != null || !draft.isEmpty();
+    }
+
+    /** Like {@link #finish}, for a whole file: write-once rules start to apply, and its exclusive writer leaves. */
     public void complete(EntryPath at, boolean durable) throws IOException {
-        send(at, durable, true);
+        send(at, EntryModification.newBuilder().setDurable(durable).setComplete(true));
     }
 
-    private boolean send(EntryPath at, boolean durable, boolean isComplete) throws IOException {
+    private boolean send(EntryPath at, EntryModification.Builder options) throws IOException {
         settle();
-        EntryModification.Builder options =
-                EntryModification.newBuilder().setDurable(durable).setComplete(isComplete);
         if (pending != null && pending.hasId()) {
             options.setId(pending.getId());
             pending.clearId();
@@ -448,7 +471,7 @@ public final class OpenFile {
             EntryModification.Builder change = changes().clearPieces().addAllChunks(merged);
             if (!replacesContent()) change.setContentDigest(ModifiedEntry.contentDigest(entry));
             try {
-                return send(at, change.mergeFrom(options.build()));
+                return modify(at, change.mergeFrom(options.build()));
             } catch (FilerException e) {
                 if (e.changedNothing()) discardQuietly(merged);
                 if (!e.changedNothing() || e.reason() != FilerException.Reason.PRECONDITION_FAILED) throw e;
@@ -457,7 +480,7 @@ public final class OpenFile {
         if (uploads.bytesInFlight() > 0
                 || dirty.bytes() > settings.maxInlineBytes()
                 || dirty.count() > MAX_INLINE_PIECES) spill();
-        return send(at, changes().mergeFrom(options.build()));
+        return modify(at, changes().mergeFrom(options.build()));
     }
 
     private List<FileChunk> storeMerged(EntryPath at) throws IOException {
@@ -468,7 +491,7 @@ public final class OpenFile {
         return scattered.store(files, at, uploaded());
     }
 
-    private boolean send(EntryPath at, EntryModification.Builder change) throws IOException {
+    private boolean modify(EntryPath at, EntryModification.Builder change) throws IOException {
         Entry current;
         try {
             current = files.modify(at, change);
@@ -479,8 +502,13 @@ public final class OpenFile {
         }
         boolean isAsWritten = EntryContent.size(current) == size
                 && hasOnlyKnownChunks(current.getChunksList(), change.getChunksCount() + change.getPiecesCount());
-        reset(current);
+        committed(current);
         return isAsWritten;
+    }
+
+    private void committed(Entry current) {
+        draft = WriteAttributes.draftOf(current);
+        reset(current);
     }
 
     private void reset(Entry current) {
@@ -519,7 +547,7 @@ public final class OpenFile {
                     .setModifiedTsNs(EpochNanos.now(settings.clock))
                     .setContent(UnsafeByteOperations.unsafeWrap(segment.content, 0, segment.length)));
         }
-        return change.setWriter(writer).addAllChunks(uploads.stored());
+        return change.setWriter(writer).setDraft(draft).addAllChunks(uploads.stored());
     }
 
     /**

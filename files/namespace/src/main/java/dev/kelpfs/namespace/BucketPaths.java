@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.wire.filer.Entry;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -15,8 +14,6 @@ import java.util.regex.Pattern;
  * @param directory the parent directory of all buckets
  */
 public record BucketPaths(EntryPath directory) {
-    /** Suffix of the sibling directory that holds an object's versions. */
-    private static final String VERSIONS_SUFFIX = ".versions";
     /** The directory in each bucket that holds incomplete uploads. */
     private static final String UPLOADS = ".uploads";
 
@@ -50,15 +47,6 @@ public record BucketPaths(EntryPath directory) {
     boolean isInUpload(EntryPath path) {
         Optional<String> bucket = of(path);
         return bucket.isPresent() && path.isBelow(directory.child(bucket.get()).child(UPLOADS));
-    }
-
-    /**
-     * Returns the directory that would hold an object's versions, or empty if the name is too long to take the suffix.
-     */
-    static Optional<EntryPath> versionsOf(EntryPath object) {
-        String name = object.name() + VERSIONS_SUFFIX;
-        boolean fits = name.getBytes(StandardCharsets.UTF_8).length <= EntryPath.MAX_NAME_BYTES;
-        return fits ? Optional.of(object.parent().child(name)) : Optional.empty();
     }
 
     /** Returns whether a bucket has, or ever had, versioning enabled. */
@@ -128,7 +116,8 @@ public record BucketPaths(EntryPath directory) {
         return isBucket(path) || path.equals(directory) || directory.isBelow(path);
     }
 
-    private static NamespaceException crossing(EntryPath from, EntryPath to) {
+    /** Returns the rejection of a move or link between two buckets. */
+    public static NamespaceException crossing(EntryPath from, EntryPath to) {
         return new NamespaceException(Reason.CROSS_BUCKET, from + " to " + to + "; copy the data instead");
     }
 }

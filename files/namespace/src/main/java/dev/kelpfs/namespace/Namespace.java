@@ -4,7 +4,6 @@ import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
-import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.ConflictException;
 import dev.kelpfs.namespace.changelog.Origin;
@@ -30,7 +29,7 @@ import java.util.function.Supplier;
  * <p>All methods throw {@link IOException} if the store fails, in which case the outcome of a change is unknown.
  * Reads are linearizable, also if other filers replicate the namespace. Invalid or disallowed requests fail with a {@link NamespaceException} and change nothing.
  */
-public final class Namespace implements AutoCloseable {
+public final class Namespace implements EntryTree, AutoCloseable {
     private static final int ROOT_MODE = EntryMode.DIRECTORY | 0755;
     /**
      * Maximum number of steps per transaction for changes that need not be atomic. Kept small because other commits
@@ -156,6 +155,7 @@ public final class Namespace implements AutoCloseable {
     }
 
     /** Looks up an entry. The root always exists. */
+    @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
         if (path.isRoot()) return Optional.of(root);
         log.awaitCurrent();
@@ -169,36 +169,11 @@ public final class Namespace implements AutoCloseable {
      * Looks up an entry without blocking, for use on event loops. Returns empty if it is not immediately available;
      * call {@link #find} for a definitive result.
      */
+    @Override
     public Optional<Entry> findNow(EntryPath path) throws IOException {
         return path.isRoot() || !log.isCurrent()
                 ? Optional.empty()
                 : store.findNow(path).filter(entry -> entry.getHardLinkId().isEmpty() && !entries.isExpired(entry));
-    }
-
-    /** Like {@link #find}, but returns the latest version of a versioned object, as readers see it. */
-    public Optional<Entry> findForReaders(EntryPath path) throws IOException {
-        return log.current(() -> {
-            Optional<Entry> found = find(path);
-            return hasVersions(path) ? new LatestVersion(this).of(path, found) : found;
-        });
-    }
-
-    /** Like {@link #findForReaders}, but non-blocking like {@link #findNow}. */
-    public Optional<Entry> findForReadersNow(EntryPath path) throws IOException {
-        Optional<String> bucket = buckets.of(path);
-        boolean isPlain = bucket.isEmpty()
-                || findNow(buckets.directory().child(bucket.get()))
-                        .filter(entry -> !BucketPaths.hasVersions(entry))
-                        .isPresent();
-        return isPlain ? findNow(path) : Optional.empty();
-    }
-
-    private boolean hasVersions(EntryPath path) throws IOException {
-        Optional<String> bucket = buckets.of(path);
-        return bucket.isPresent()
-                && find(buckets.directory().child(bucket.get()))
-                        .filter(BucketPaths::hasVersions)
-                        .isPresent();
     }
 
     /**
@@ -211,21 +186,6 @@ public final class Namespace implements AutoCloseable {
         if (name.isEmpty() || BucketPaths.isValidName(name.get())) return;
         EntryPath bucket = buckets.directory().child(name.get());
         if (find(bucket).filter(EntryMode::isDirectory).isEmpty()) buckets.requireValidName(bucket);
-    }
-
-    /**
-     * Checks that a path is not a versioned object. Only the S3 gateway manages versions, so it would ignore a direct
-     * write and keep serving the previous latest version.
-     *
-     * @throws NamespaceException if the path is a versioned object
-     */
-    public void requireNoVersions(EntryPath path) throws NamespaceException, IOException {
-        if (!hasVersions(path)) return;
-        Optional<EntryPath> versions = BucketPaths.versionsOf(path);
-        if (versions.isEmpty() || find(versions.get()).isEmpty()) return;
-        throw new NamespaceException(
-                Reason.ALREADY_EXISTS,
-                path + " is a versioned object; nothing was changed; modify it through the S3 gateway");
     }
 
     /**
@@ -242,6 +202,7 @@ public final class Namespace implements AutoCloseable {
      * Lists a directory in byte order of the names, until the visitor returns false. A file or missing directory has no
      * entries. Concurrently created or deleted entries may be missed; all others are visited exactly once.
      */
+    @Override
     public void list(EntryPath directory, NameRange range, EntryVisitor visitor) throws IOException {
         log.awaitCurrent();
         expire(EntryPages.list(entries, directory, range, visitor));
@@ -331,6 +292,7 @@ public final class Namespace implements AutoCloseable {
      *
      * @return the event, or empty if the entry did not exist
      */
+    @Override
     public Optional<SubscribeMetadataResponse> delete(EntryPath path, DeleteOptions options)
             throws NamespaceException, IOException {
         if (path.isRoot()) return Optional.empty();
@@ -357,6 +319,7 @@ public final class Namespace implements AutoCloseable {
      * Renames an entry with the given options. Files get the TTL of their new path if that is longer, which may require copying their
      * data.
      */
+    @Override
     public Optional<SubscribeMetadataResponse> rename(EntryPath from, EntryPath to, RenameOptions options)
             throws NamespaceException, IOException {
         boolean isRejected = !options.replaces() && find(to).isPresent();
@@ -400,6 +363,7 @@ public final class Namespace implements AutoCloseable {
      *
      * @param paths the paths to lock up front; the body may lock more
      */
+    @Override
     public <T> T change(Collection<EntryPath> paths, Transactional<T> body) throws NamespaceException, IOException {
         return change(paths, false, body);
     }
@@ -416,13 +380,13 @@ public final class Namespace implements AutoCloseable {
     private <T> T change(Collection<EntryPath> paths, boolean isFromGateway, Transactional<T> body)
             throws NamespaceException, IOException {
         return transactions.run(paths, MAX_STEPS_IN_CHANGE, isFromGateway, change -> {
-            Changes changes = new Changes(change, writes, deletes, moved);
+            StoredChanges changes = new StoredChanges(change, writes, deletes, moved);
 
             boolean isDecided = false;
             try {
                 T result = body.run(changes);
                 isDecided = true;
-                change.finish();
+                change.finish(changes.reported());
                 return result;
             } catch (ConflictException e) {
                 isDecided = false;

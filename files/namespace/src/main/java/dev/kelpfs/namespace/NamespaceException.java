@@ -45,6 +45,7 @@ public final class NamespaceException extends Exception implements Rejection {
 
     private final Reason reason;
     private final boolean isObjectLock;
+    private boolean needsTime;
 
     public NamespaceException(Reason reason, String detail) {
         this(reason, detail, false);
@@ -69,6 +70,18 @@ public final class NamespaceException extends Exception implements Rejection {
                         + " is locked by a retention period or legal hold; see GetObjectRetention and GetObjectLegalHold on"
                         + " the S3 gateway. Nothing was changed",
                 true);
+    }
+
+    /** Creates the exception for a change that takes longer than its client waits, because it copies much data. */
+    public static NamespaceException slow(long bytes) {
+        NamespaceException slow = new NamespaceException(Reason.BUSY, "the change must copy " + bytes + " bytes first");
+        slow.needsTime = true;
+        return slow;
+    }
+
+    /** Returns whether the change can succeed if the client repeats it and waits longer. */
+    public boolean needsTime() {
+        return needsTime;
     }
 
     /** Returns whether the cause is an S3 Object Lock rather than a path rule. */

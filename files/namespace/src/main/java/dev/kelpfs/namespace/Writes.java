@@ -1,5 +1,6 @@
 package dev.kelpfs.namespace;
 
+import dev.kelpfs.entry.DeletedDirectory;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
@@ -192,7 +193,9 @@ final class Writes {
             throws NamespaceException, IOException {
         Deque<EntryPath> missing = new ArrayDeque<>();
         for (EntryPath parent = path.parent(); !parent.isRoot(); parent = parent.parent()) {
-            Optional<Entry> above = change.entries.find(parent).filter(EntryMode::isDirectory);
+            Optional<Entry> above = change.entries
+                    .find(parent)
+                    .filter(entry -> EntryMode.isDirectory(entry) && !DeletedDirectory.isDeleted(entry));
             if ((kind == ParentKind.IMPLIED ? above : ImpliedDirectory.hide(above)).isPresent()) break;
             missing.push(parent);
         }
@@ -208,7 +211,7 @@ final class Writes {
                         Reason.INVALID, parent + " is a file with a TTL; nothing can be stored below it");
             }
             if (file.isPresent()) {
-                Entry directory = ImpliedDirectory.unmark(EntryRules.asDirectory(file.get()));
+                Entry directory = DeletedDirectory.unmark(ImpliedDirectory.unmark(EntryRules.asDirectory(file.get())));
                 change.steps().createParent(parent, newDirectory(change, parent, directory, child), origin);
             } else {
                 Entry newDirectory = newDirectory(

@@ -113,12 +113,17 @@ final class OpenFiles {
         }
 
         synchronized void commit(boolean durable) throws IOException {
+            commit(durable, false);
+        }
+
+        private synchronized void commit(boolean durable, boolean isClosing) throws IOException {
             requireIntact();
             renames.readLock().lock();
             try {
                 if (isDeleted) return;
                 locks.ifPresent(held -> file.requireLease(held.lease(this)));
                 if (isTransfer && file.hasChanges()) file.complete(path, durable);
+                else if (isClosing) file.finish(path);
                 else file.commit(path, durable);
                 isReserved = false;
                 uncommitted.clear();
@@ -135,7 +140,7 @@ final class OpenFiles {
         /** Commits before a close or an unlock. What has failed must not be committed later, or without the lock. */
         synchronized void commitOrDiscard() throws IOException {
             try {
-                commit(false);
+                commit(false, true);
             } catch (IOException e) {
                 file.discardChanges();
                 lostWrite = null;
@@ -159,7 +164,7 @@ final class OpenFiles {
             if (isDeleted || !file.hasChanges()) return;
             // As on a local disk, acknowledged writes to an existing file take effect.
             if (!isTransfer || !file.isWholeFile()) {
-                commit(false);
+                commit(false, true);
                 return;
             }
             if (isReserved) {

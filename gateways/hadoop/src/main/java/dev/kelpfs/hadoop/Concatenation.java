@@ -2,6 +2,7 @@ package dev.kelpfs.hadoop;
 
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.fs.ModifiedEntry;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
@@ -88,8 +89,10 @@ final class Concatenation {
             for (Part part : parts) changes.deleteKeepingData(part.path);
             return end;
         });
-        List<FileChunk> unneeded =
-                parts.stream().flatMap(part -> part.manifests.stream()).toList();
+        List<FileChunk> unneeded = parts.stream()
+                .filter(part -> !WriteAttributes.isRetained(part.file))
+                .flatMap(part -> part.manifests.stream())
+                .toList();
         if (unneeded.isEmpty()) return;
         // Sync first: with relaxed durability, a power loss could otherwise restore the sources without their
         // manifests.

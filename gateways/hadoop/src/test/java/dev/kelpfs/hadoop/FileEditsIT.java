@@ -198,12 +198,12 @@ class FileEditsIT {
         FileChunk chunk = FileChunk.newBuilder()
                 .setFileId("3,01637037d6")
                 .setSize(5)
-                .setSseType(SSEType.SSE_S3)
+                .setSseType(SSEType.SSE_C)
                 .build();
         Path encrypted = create("encrypted", Entry.newBuilder().addChunks(chunk));
         assertThatThrownBy(() -> files.open(encrypted))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("S3 gateway");
+                .hasMessageContaining("SSE-C");
     }
 
     @Test

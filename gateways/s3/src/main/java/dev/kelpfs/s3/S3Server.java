@@ -12,11 +12,11 @@ import dev.kelpfs.core.tls.Tls;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.GatewayCredentials;
-import dev.kelpfs.filesystem.LocalFileTree;
-import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.RemoteFileTree;
 import dev.kelpfs.filesystem.encryption.ObjectKeys;
 import dev.kelpfs.filesystem.kms.KeyManagement;
+import dev.kelpfs.filesystem.local.LocalFileTree;
+import dev.kelpfs.filesystem.local.LocalFiles;
 import dev.kelpfs.filesystem.quota.QuotaFileTree;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.EventLoopHandler;
@@ -121,8 +121,8 @@ public final class S3Server implements AutoCloseable {
      * @throws IOException if a port cannot be bound or the identities cannot be read
      */
     public static S3Server start(S3Config config, LocalFiles files, ServerEnvironment environment) throws IOException {
-        LocalFiles stored = config.get(S3Config.ENCRYPTS_DATA) ? files.withEncryption() : files;
-        FileTree tree = wrap(new LocalFileTree(stored), config);
+        LocalFiles local = config.get(S3Config.ENCRYPTS_DATA) ? files.withEncryption() : files;
+        FileTree tree = wrap(new LocalFileTree(local.stored()), config);
         StoredIdentities identities =
                 StoredIdentities.open(tree, config.get(S3Config.IDENTITIES), environment.clock(), environment.random());
         return new S3Server(
@@ -145,7 +145,7 @@ public final class S3Server implements AutoCloseable {
         GatewayCredentials credentials = new GatewayCredentials(config.server(), environment);
         ClientTls tls = credentials.tls();
         FilerClientOptions options = credentials.options(filers);
-        RemoteFileTree remote = RemoteFileTree.connect(
+        RemoteFileTree remote = RemoteFileTree.connectStored(
                 config.get(S3Config.ENCRYPTS_DATA) ? options.withEncryptedData() : options, credentials::readToken);
         FileTree tree = wrap(remote, config);
         try {

@@ -2,10 +2,10 @@ package dev.kelpfs.s3;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
-import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.MemoryReads;
 import dev.kelpfs.filesystem.MemoryReads.SmallFile;
 import dev.kelpfs.filesystem.MemoryReads.WouldBlockException;
+import dev.kelpfs.filesystem.local.LocalFiles;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Exchange;

@@ -9,7 +9,7 @@ import dev.kelpfs.filer.cluster.Cluster;
 import dev.kelpfs.filer.cluster.ClusterBuilder;
 import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.LocalFileTree;
+import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.growth.GrowthSettings;
@@ -40,7 +40,7 @@ final class S3Cluster implements AutoCloseable {
                         Files.createDirectory(directory.resolve("data")), config -> config.withMaxVolumes(5000)))
                 .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
                 .start();
-        files = new LocalFileTree(cluster.files());
+        files = new LocalFileTree(cluster.files().stored());
         S3Config config = options.apply(new S3Config(LOOPBACK, identities).with(S3Config.EVENTS, events));
         gateway = S3Server.start(config, cluster.files(), runtime.environment());
         cluster.add(_ -> gateway.server(), runtime::environment);

@@ -11,6 +11,7 @@ import dev.kelpfs.core.XmlText;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.http.BodySink;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
@@ -55,8 +56,8 @@ record Reads(DavTree tree, RangeResponses ranges) {
     }
 
     static void requireReadable(EntryPath path, Entry entry) {
-        if (!EntryContent.isEncryptedByGateway(entry)) return;
-        throw new HttpException(403, path + " is encrypted by the S3 gateway and can only be read through it");
+        if (!EntryContent.needsCustomerKey(entry)) return;
+        throw new HttpException(403, path + " is " + EncryptedContentException.REASON);
     }
 
     /** Returns a file's content, fetching it first if it is in remote storage. */
@@ -64,7 +65,7 @@ record Reads(DavTree tree, RangeResponses ranges) {
         Entry local = tree.files().fetch(path, entry);
         if (!local.getContent().isEmpty())
             return new InMemoryContent(local.getContent().toByteArray());
-        return tree.files().content(local.getChunksList(), EntryContent.size(local));
+        return tree.files().content(local);
     }
 
     /** Placeholder that supplies only the length, for requests that do not read the content. */

@@ -41,9 +41,9 @@ import dev.kelpfs.core.token.ClusterKey;
 import dev.kelpfs.core.token.TokenKey;
 import dev.kelpfs.filerclient.FilerClientOptions;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.LocalFileTree;
-import dev.kelpfs.filesystem.LocalFiles;
 import dev.kelpfs.filesystem.RemoteFileTree;
+import dev.kelpfs.filesystem.local.LocalFileTree;
+import dev.kelpfs.filesystem.local.LocalFiles;
 import dev.kelpfs.http.ErrorResponses;
 import dev.kelpfs.http.EventLoopHandler;
 import dev.kelpfs.http.Routes;
@@ -93,7 +93,7 @@ public final class ConsoleServer {
      */
     public static ConsoleServer start(ConsoleConfig config, LocalFiles files, ServerEnvironment environment)
             throws IOException {
-        return start(config, new LocalFileTree(files), environment);
+        return start(config, new LocalFileTree(files.stored()), environment);
     }
 
     /**
@@ -121,8 +121,8 @@ public final class ConsoleServer {
                 throw new IOException("no filer is registered with the masters, and the console requires one;"
                         + " start one with weed filer");
         }
-        RemoteFileTree remote =
-                RemoteFileTree.connect(FilerClientOptions.of(known).withTls(tls), id -> reads.sign(id.toString()));
+        RemoteFileTree remote = RemoteFileTree.connectStored(
+                FilerClientOptions.of(known).withTls(tls), id -> reads.sign(id.toString()));
         try {
             return start(config, remote, environment);
         } catch (IOException | RuntimeException e) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.filesystem.LocalFileTree;
+import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.identity.AccessKey;
 import dev.kelpfs.identity.provider.AuthorizationCodeFlow.Client;
 import dev.kelpfs.identity.stored.IamFiles;

@@ -1,6 +1,6 @@
 package dev.kelpfs.filer.cluster;
 
-import dev.kelpfs.filesystem.LocalFiles;
+import dev.kelpfs.filesystem.local.LocalFiles;
 import dev.kelpfs.serving.Listeners;
 import dev.kelpfs.serving.Server;
 import dev.kelpfs.serving.ServerEnvironment;

@@ -1,7 +1,6 @@
 package dev.kelpfs.filer.http;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.chunks.ChunkReader;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
@@ -10,13 +9,12 @@ import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.entry.LockAttributes;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.Precondition;
@@ -40,8 +38,8 @@ import java.util.function.ToLongFunction;
 final class CopyHandler {
     static final String FROM = "cp.from";
 
-    private final Namespace namespace;
-    private final ChunkReader reader;
+    private final BucketFiles namespace;
+
     private final RemoteFiles remote;
     private final FileWriter files;
     private final FileWrites writes;
@@ -49,15 +47,14 @@ final class CopyHandler {
     private final InstantSource clock;
 
     CopyHandler(
-            Namespace namespace,
-            ChunkReader reader,
+            BucketFiles namespace,
             RemoteFiles remote,
             FileWriter files,
             FileWrites writes,
             CopyRequests requests,
             InstantSource clock) {
         this.namespace = namespace;
-        this.reader = reader;
+
         this.remote = remote;
         this.files = files;
         this.writes = writes;
@@ -109,9 +106,9 @@ final class CopyHandler {
         Optional<Entry> replaced = dataOnly ? namespace.find(to) : Optional.empty();
         int ttlSeconds = replaced.isPresent()
                 ? replaced.get().getAttributes().getTtlSec()
-                : namespace.explicitTtlSeconds(from, source);
+                : namespace.stored().explicitTtlSeconds(from, source);
         // An entry without a TTL inherits the TTL of the path rules, and its data must expire along with it.
-        Ttl ttl = ttlSeconds > 0 ? Ttl.covering(ttlSeconds) : namespace.dataTtl(to);
+        Ttl ttl = ttlSeconds > 0 ? Ttl.covering(ttlSeconds) : namespace.stored().dataTtl(to);
         long bytes = EntryContent.size(source);
         WriteSpec spec = WriteSpec.of(source.getAttributes().getMime(), bytes)
                 .withTtl(ttl)
@@ -135,9 +132,11 @@ final class CopyHandler {
         }
     }
 
-    private InputStream open(Entry source, long bytes) {
+    private InputStream open(Entry source, long bytes) throws NamespaceException, IOException {
         boolean isInline = !source.getContent().isEmpty() && source.getChunksCount() == 0;
-        return isInline ? source.getContent().newInput() : reader.open(source.getChunksList(), 0, bytes);
+        return isInline
+                ? source.getContent().newInput()
+                : namespace.content(source).open(0, bytes);
     }
 
     /**
@@ -166,7 +165,7 @@ final class CopyHandler {
             attributes.setFileMode(attributes.getFileMode() & ~(EntryMode.DIRECTORY | EntryMode.SEARCHABLE));
         }
         Map<String, ByteString> headers = new HashMap<>(template.getExtendedMap());
-        if (replaced.isEmpty()) headers.keySet().removeAll(LockAttributes.ALL);
+
         // Content-Encoding describes the data, so take it from the source even if the other headers come from the
         // replaced file.
         headers.remove(StoredHeaders.CONTENT_ENCODING);
@@ -174,7 +173,7 @@ final class CopyHandler {
             headers.put(StoredHeaders.CONTENT_ENCODING, source.getExtendedOrThrow(StoredHeaders.CONTENT_ENCODING));
         }
         Entry.Builder next = Entry.newBuilder().putAllExtended(headers);
-        if (replaced.isPresent()) ContentAttributes.remove(next);
+        ContentAttributes.withoutVersion(next);
         return next.setAttributes(attributes)
                 .addAllChunks(copy.chunks())
                 .setContent(copy.inline())

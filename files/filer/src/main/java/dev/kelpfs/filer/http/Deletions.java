@@ -2,11 +2,11 @@ package dev.kelpfs.filer.http;
 
 import dev.kelpfs.content.BooleanParameter;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.namespace.DeleteOptions;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import java.io.IOException;
 
@@ -16,10 +16,10 @@ import java.io.IOException;
  * <p>Source: docs/protocol/filer-http.md, Deleting.
  */
 final class Deletions {
-    private final Namespace namespace;
+    private final BucketFiles namespace;
     private final boolean recursiveByDefault;
 
-    Deletions(Namespace namespace, boolean recursiveByDefault) {
+    Deletions(BucketFiles namespace, boolean recursiveByDefault) {
         this.namespace = namespace;
         this.recursiveByDefault = recursiveByDefault;
     }
@@ -31,7 +31,6 @@ final class Deletions {
         if (BooleanParameter.of(request, "recursive").orElse(recursiveByDefault)) options = options.recursively();
         if (BooleanParameter.of(request, "skipChunkDeletion").orElse(false)) options = options.keepingData();
         try {
-            namespace.requireNoVersions(path);
             namespace.delete(path, options);
             return Response.of(204);
         } catch (NamespaceException e) {

@@ -18,14 +18,16 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.LocalContent;
 import dev.kelpfs.filesystem.data.LocalVolumes;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
+import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.http.Exchange;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.namespace.Namespace;
+import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import io.netty.buffer.ByteBuf;
@@ -46,7 +48,7 @@ import java.util.function.Consumer;
 final class FileReads {
     private static final String OCTET_STREAM = "application/octet-stream";
 
-    private final Namespace namespace;
+    private final BucketFiles namespace;
     private final ChunkReader chunks;
     private final Optional<LocalVolumes> local;
     private final RemoteFiles remote;
@@ -60,7 +62,7 @@ final class FileReads {
     private final Ticker ticker;
 
     FileReads(
-            Namespace namespace,
+            BucketFiles namespace,
             ChunkReader chunks,
             Optional<LocalVolumes> local,
             RemoteFiles remote,
@@ -84,7 +86,7 @@ final class FileReads {
 
     Response read(Request request) throws IOException, InterruptedException {
         RequestPath target = RequestPath.of(request);
-        Optional<Entry> found = namespace.findForReaders(target.path());
+        Optional<Entry> found = namespace.find(target.path());
         if (found.isEmpty()) return Response.of(404);
         Entry entry = found.get();
         if (BooleanParameter.of(request, "metadata").orElse(false)) return metadata(request, target, entry);
@@ -109,7 +111,7 @@ final class FileReads {
     boolean readNow(Exchange exchange) throws IOException {
         Request request = exchange.request();
         EntryPath path = RequestPath.of(request).path();
-        Optional<Entry> found = namespace.findForReadersNow(path);
+        Optional<Entry> found = namespace.findNow(path);
         if (found.isEmpty() || EntryMode.isDirectory(found.get()) || RemoteFiles.isRemoteOnly(found.get()))
             return false;
         Entry entry = found.get();
@@ -159,12 +161,9 @@ final class FileReads {
     }
 
     private Response content(Request request, EntryPath path, Entry entry) throws IOException, InterruptedException {
-        if (EntryContent.isEncryptedByGateway(entry)) {
+        if (EntryContent.needsCustomerKey(entry))
             throw new HttpException(
-                    403,
-                    path + " is encrypted by the S3 gateway and can only be read through it;"
-                            + " use ?metadata=true to view its entry");
-        }
+                    403, path + " is " + EncryptedContentException.REASON + "; use ?metadata=true to view its entry");
         String tag = tag(entry);
         Optional<Response> preconditionResponse = preconditionResponse(request, entry, tag);
         if (preconditionResponse.isPresent()) return preconditionResponse.get();
@@ -198,7 +197,7 @@ final class FileReads {
             response.header(HttpHeaderNames.CONTENT_TYPE, OCTET_STREAM);
     }
 
-    private ContentSource source(EntryPath path, Entry entry) {
+    private ContentSource source(EntryPath path, Entry entry) throws IOException {
         ByteString inline = entry.getContent();
         long bytes = EntryContent.size(entry);
         if (!inline.isEmpty() && entry.getChunksCount() == 0) return new InMemoryContent(inline.toByteArray());
@@ -207,10 +206,14 @@ final class FileReads {
                     (offset, length) -> remote.open(path, entry, offset, length),
                     entry.getRemoteEntry().getRemoteSize());
         }
-        ContentSource streamed =
-                new ChunkedContent((offset, length) -> chunks.open(entry.getChunksList(), offset, length), bytes);
+        ContentSource streamed;
+        try {
+            streamed = new ChunkedContent(namespace.content(entry)::open, bytes);
+        } catch (NamespaceException e) {
+            throw FilerErrors.of(e);
+        }
         boolean hasManifest = entry.getChunksList().stream().anyMatch(FileChunk::getIsChunkManifest);
-        return local.isEmpty() || hasManifest
+        return local.isEmpty() || hasManifest || EntryContent.isEncryptedByGateway(entry)
                 ? streamed
                 : new LocalContent(entry.getChunksList(), local.get(), streamed, chunks.reads());
     }

@@ -5,6 +5,7 @@ import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
@@ -12,7 +13,6 @@ import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.EntryEdit;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.Precondition;
 import dev.kelpfs.namespace.WriteOptions;
@@ -32,7 +32,7 @@ import java.util.function.Supplier;
  * <p>Source: docs/protocol/filer-http.md, Storing a file.
  */
 final class FileWrites {
-    private final Namespace namespace;
+    private final BucketFiles namespace;
     private final RemoteFiles remote;
     private final FileWriter files;
     private final BucketPaths buckets;
@@ -44,7 +44,7 @@ final class FileWrites {
     private final InstantSource clock;
 
     FileWrites(
-            Namespace namespace,
+            BucketFiles namespace,
             RemoteFiles remote,
             FileWriter files,
             BucketPaths buckets,
@@ -111,7 +111,9 @@ final class FileWrites {
         }
         UploadOptions options = requested.withTtl(effectiveTtl(path, requested, current));
         InputStream content = InlineBody.checked(EncodedBody.checked(in, file), options);
-        try {
+        try { // The length of a form includes more than the file.
+            if (!options.isPartial() && request.method().name().equals("PUT"))
+                namespace.requireRoom(path, expectedBytes);
             return files.write(
                     path,
                     content,
@@ -196,8 +198,8 @@ final class FileWrites {
         if (rule.getReadOnly())
             throw new HttpException(507, "read only: " + rules.get().describeReadOnly(rule));
         try {
-            namespace.requireBucketName(path);
-            namespace.requireNoVersions(path);
+            namespace.stored().requireBucketName(path);
+            namespace.requireRoom(path, 0);
         } catch (NamespaceException e) {
             throw FilerErrors.of(e);
         }
@@ -210,7 +212,7 @@ final class FileWrites {
 
     /** Returns the TTL for a whole file when the request specifies none. */
     Ttl defaultTtl(EntryPath path) throws IOException {
-        return namespace.defaultTtl(path);
+        return namespace.stored().defaultTtl(path);
     }
 
     /** Returns the TTL to apply: the existing file's for a partial write, otherwise the requested or default TTL. */

@@ -6,6 +6,7 @@ import dev.kelpfs.content.RangeResponses;
 import dev.kelpfs.content.RangeResponses.RangeRules;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.LocalVolumes;
 import dev.kelpfs.filesystem.data.ManifestWriter;
@@ -22,7 +23,6 @@ import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.http.Routes;
 import dev.kelpfs.namespace.BucketPaths;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.serving.AccessControl;
 import dev.kelpfs.serving.RequestKind;
@@ -60,7 +60,7 @@ public final class FilerRoutes {
         Settings settings = parts.settings;
         this.tokens = new TokenGuard(parts.access);
         SmallChunkMerger small =
-                new SmallChunkMerger(parts.namespace, parts.reader, parts.files, settings, parts.clock);
+                new SmallChunkMerger(parts.namespace.stored(), parts.reader, parts.files, settings, parts.clock);
         FileWrites writes = new FileWrites(
                 parts.namespace,
                 parts.remote,
@@ -86,13 +86,7 @@ public final class FilerRoutes {
         this.uploads = new UploadRequests(writes, settings.get(HttpSettings.CHUNK_BYTES));
         this.moves = new MoveHandler(parts.namespace, tokens);
         this.copies = new CopyHandler(
-                parts.namespace,
-                parts.reader,
-                parts.remote,
-                parts.files,
-                writes,
-                new CopyRequests(parts.ticker),
-                parts.clock);
+                parts.namespace, parts.remote, parts.files, writes, new CopyRequests(parts.ticker), parts.clock);
         this.deletions = new Deletions(parts.namespace, settings.get(HttpSettings.DELETES_RECURSIVELY));
         this.tags = new TagRequests(parts.namespace);
         this.proxy = parts.proxy;
@@ -117,7 +111,7 @@ public final class FilerRoutes {
     /** The components used by the handlers. They are owned by the server. */
     public record Parts(
             Supplier<Optional<String>> readiness,
-            Namespace namespace,
+            BucketFiles namespace,
             FileWriter files,
             ChunkReader reader,
             Optional<LocalVolumes> local,
@@ -135,7 +129,7 @@ public final class FilerRoutes {
 
     public static Routes of(Parts parts) {
         FilerRoutes routes = new FilerRoutes(parts);
-        HealthCheck health = new HealthCheck(parts.namespace);
+        HealthCheck health = new HealthCheck(parts.namespace.stored());
         Routes.Builder builder = Routes.builder()
                 .cleanPaths()
                 .get("/healthz", EventLoopHandler.blocking(health::respond))
@@ -154,7 +148,7 @@ public final class FilerRoutes {
         FilerRoutes routes = new FilerRoutes(parts);
         Routes.Builder builder = Routes.builder()
                 .cleanPaths()
-                .get("/healthz", EventLoopHandler.blocking(new HealthCheck(parts.namespace)::respond));
+                .get("/healthz", EventLoopHandler.blocking(new HealthCheck(parts.namespace.stored())::respond));
         PageFiles.addTo(builder);
         return builder.fallback(EventLoopHandler.blocking(request -> {
                     boolean isAllowed =

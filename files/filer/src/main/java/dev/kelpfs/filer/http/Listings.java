@@ -1,11 +1,11 @@
 package dev.kelpfs.filer.http;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.flags.Settings;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.wire.filer.Entry;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.io.IOException;
@@ -22,10 +22,10 @@ final class Listings {
     /** Maximum number of rows in an HTML listing; browsers become slow with more. */
     private static final long MAX_ROWS = 1000;
 
-    private final Namespace namespace;
+    private final BucketFiles namespace;
     private final Settings settings;
 
-    Listings(Namespace namespace, Settings settings) {
+    Listings(BucketFiles namespace, Settings settings) {
         this.namespace = namespace;
         this.settings = settings;
     }

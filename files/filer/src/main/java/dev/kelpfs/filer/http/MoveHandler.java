@@ -2,10 +2,10 @@ package dev.kelpfs.filer.http;
 
 import dev.kelpfs.content.BooleanParameter;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.RenameOptions;
 import dev.kelpfs.namespace.changelog.Origin;
@@ -19,10 +19,10 @@ import java.io.IOException;
 final class MoveHandler {
     static final String FROM = "mv.from";
 
-    private final Namespace namespace;
+    private final BucketFiles namespace;
     private final TokenGuard tokens;
 
-    MoveHandler(Namespace namespace, TokenGuard tokens) {
+    MoveHandler(BucketFiles namespace, TokenGuard tokens) {
         this.namespace = namespace;
         this.tokens = tokens;
     }
@@ -35,8 +35,6 @@ final class MoveHandler {
         tokens.requireReplaceable(from);
         tokens.requireReplaceable(to);
         try {
-            namespace.requireNoVersions(from);
-            namespace.requireNoVersions(to);
             boolean replaces = BooleanParameter.of(request, "overwrite").orElse(true);
             namespace.rename(
                     from, to, new RenameOptions(replaces, true, RequestConditions.of(request, to), Origin.LOCAL));

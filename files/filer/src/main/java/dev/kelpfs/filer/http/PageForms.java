@@ -6,6 +6,7 @@ import static dev.kelpfs.filer.http.PageText.escaped;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.http.BodyInputStream;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.PercentCoding;
@@ -13,7 +14,6 @@ import dev.kelpfs.http.Query;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.namespace.DeleteOptions;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.Precondition;
@@ -33,7 +33,7 @@ final class PageForms {
     private static final int MAX_BYTES = 64 << 10;
     private static final String FORM = "application/x-www-form-urlencoded";
 
-    private final Namespace namespace;
+    private final BucketFiles namespace;
     private final UploadRequests uploads;
     private final FileWrites writes;
     private final TokenGuard tokens;
@@ -41,7 +41,7 @@ final class PageForms {
     private final boolean deletesDirectories;
 
     PageForms(
-            Namespace namespace,
+            BucketFiles namespace,
             UploadRequests uploads,
             FileWrites writes,
             TokenGuard tokens,
@@ -91,8 +91,6 @@ final class PageForms {
                 tokens.requireTreeReadable(path);
                 tokens.requireReplaceable(path);
                 tokens.requireReplaceable(target);
-                namespace.requireNoVersions(path);
-                namespace.requireNoVersions(target);
                 // Never overwrite: the user cannot tell from the form that the new name is already taken.
                 namespace.rename(path, target, new RenameOptions(false, true, Precondition.NONE, Origin.LOCAL));
             }
@@ -103,7 +101,6 @@ final class PageForms {
                             403, "deleting directories from this page is disabled; see the filer's -ui.deleteDir flag");
                 }
                 tokens.requireReplaceable(path);
-                namespace.requireNoVersions(path);
                 boolean recursive = fields.first("recursive").orElse("").equals("true");
                 try {
                     namespace.delete(path, recursive ? DeleteOptions.DEFAULT.recursively() : DeleteOptions.DEFAULT);

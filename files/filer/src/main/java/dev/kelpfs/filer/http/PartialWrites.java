@@ -3,6 +3,7 @@ package dev.kelpfs.filer.http;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.Ttl;
+import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.wire.filer.Entry;
 
@@ -41,15 +42,13 @@ final class PartialWrites {
     }
 
     /**
-     * Checks that a file's stored data can be read or modified directly.
+     * Checks that a file can be read or modified in part.
      *
-     * @throws HttpException 400 if the file was encrypted by the S3 gateway and can be read only through the gateway
+     * @throws HttpException 403 if only an S3 client has its key
      */
     static void requirePlain(Entry file) {
-        if (!EntryContent.isEncryptedByGateway(file)) return;
-        throw new HttpException(
-                400,
-                "file is encrypted by the S3 gateway; nothing was changed; copy or replace it through the gateway");
+        if (!EntryContent.needsCustomerKey(file)) return;
+        throw new HttpException(403, "file is " + EncryptedContentException.REASON + "; nothing was changed");
     }
 
     private static String encoding(ByteString header) {

@@ -3,11 +3,11 @@ package dev.kelpfs.filer.http;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.content.upload.UserMetadata;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.namespace.EntryEdit;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.WriteOptions;
@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
 final class TagRequests {
     static final String PARAMETER = "tagging";
 
-    private final Namespace namespace;
+    private final BucketFiles namespace;
 
-    TagRequests(Namespace namespace) {
+    TagRequests(BucketFiles namespace) {
         this.namespace = namespace;
     }
 

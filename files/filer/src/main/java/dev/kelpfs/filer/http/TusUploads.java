@@ -6,11 +6,11 @@ import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.flags.Settings;
 import dev.kelpfs.namespace.DeleteOptions;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.Precondition;
@@ -37,7 +37,7 @@ final class TusUploads {
 
     private static final Duration SWEEP_INTERVAL = Duration.ofHours(1);
 
-    private final Namespace namespace;
+    private final BucketFiles namespace;
     private final FileWriter files;
     private final ManifestWriter manifestWriter;
     private final Settings settings;
@@ -45,7 +45,7 @@ final class TusUploads {
     private final AtomicLong sweptSeconds = new AtomicLong();
 
     TusUploads(
-            Namespace namespace,
+            BucketFiles namespace,
             FileWriter files,
             ManifestWriter manifestWriter,
             Settings settings,

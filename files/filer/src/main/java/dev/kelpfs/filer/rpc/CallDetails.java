@@ -1,6 +1,7 @@
 package dev.kelpfs.filer.rpc;
 
 import dev.kelpfs.filerclient.ChangeIdHeader;
+import dev.kelpfs.filerclient.FileViewHeader;
 import dev.kelpfs.namespace.ChangeReceipts;
 import dev.kelpfs.wire.kelp.ChangeId;
 import io.grpc.Context;
@@ -23,9 +24,11 @@ final class CallDetails {
 
     private final String caller;
     private final ChangeId changeId;
+    private final boolean isFileView;
     private volatile long snapshotNanos;
 
-    private CallDetails(String caller, ChangeId changeId) {
+    private CallDetails(String caller, ChangeId changeId, boolean isFileView) {
+        this.isFileView = isFileView;
         this.changeId = changeId;
         this.caller = caller;
     }
@@ -53,6 +56,11 @@ final class CallDetails {
         return id;
     }
 
+    /** Returns whether the caller asks for files as the rules of their buckets present them. */
+    boolean isFileView() {
+        return isFileView;
+    }
+
     /** Returns the caller's {@code host:port}. */
     String caller() {
         return caller;
@@ -72,7 +80,8 @@ final class CallDetails {
                 String address = String.valueOf(peer);
                 CallDetails details = new CallDetails(
                         address.substring(address.indexOf('/') + 1),
-                        Objects.requireNonNullElse(headers.get(ChangeIdHeader.KEY), ChangeId.getDefaultInstance()));
+                        Objects.requireNonNullElse(headers.get(ChangeIdHeader.KEY), ChangeId.getDefaultInstance()),
+                        FileViewHeader.FILES.equals(headers.get(FileViewHeader.KEY)));
                 ServerCall<Q, A> observed = new SimpleForwardingServerCall<>(call) {
                     @Override
                     public void close(Status status, Metadata trailers) {

@@ -3,11 +3,12 @@ package dev.kelpfs.filer.rpc;
 import static dev.kelpfs.filer.rpc.CallCompletion.require;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
+import dev.kelpfs.filesystem.bucket.Draft;
+import dev.kelpfs.filesystem.bucket.Modifications;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.ManifestWriter;
-import dev.kelpfs.filesystem.data.Modifications;
 import dev.kelpfs.fs.OpenFile;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.Parents;
@@ -36,6 +37,8 @@ import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
 import dev.kelpfs.wire.kelp.EntryRefusal;
 import dev.kelpfs.wire.kelp.FileLockRequest;
+import dev.kelpfs.wire.kelp.KeyRanges;
+import dev.kelpfs.wire.kelp.KeysRequest;
 import dev.kelpfs.wire.kelp.TransactionRequest;
 import dev.kelpfs.wire.kelp.TransactionResponse;
 import io.grpc.BindableService;
@@ -54,7 +57,8 @@ import java.util.concurrent.Executor;
  */
 public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
-    private final Namespace namespace;
+    private final FilerService.Parts parts;
+    private final BucketFiles namespace;
     private final ManifestWriter manifestWriter;
     private final EntryCalls entries;
     private final ClusterCalls cluster;
@@ -73,11 +77,12 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         this.entries = new EntryCalls(parts.namespace(), parts.log(), parts.manifestWriter(), parts.clock());
         this.cluster = new ClusterCalls(parts.client(), parts.namespace(), parts.rules(), parts.placement());
         this.threads = parts.threads();
-        this.namespace = parts.namespace();
+        this.parts = parts;
+        this.namespace = parts.view();
         this.manifestWriter = parts.manifestWriter();
         this.conditions = new WriteConditions(parts.clock());
         this.clock = parts.clock();
-        this.modifications = new Modifications(parts.namespace(), parts.manifestWriter(), files);
+        this.modifications = new Modifications(parts.view(), parts.manifestWriter(), files);
     }
 
     /** Returns this service with the interceptors that it needs. */
@@ -102,7 +107,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
 
     @Override
     public StreamObserver<TransactionRequest> transact(StreamObserver<TransactionResponse> out) {
-        return EntryTransaction.open(namespace, manifestWriter, out, threads);
+        return EntryTransaction.open(parts.tree(), manifestWriter, out, threads);
     }
 
     @Override
@@ -114,11 +119,32 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     public void assign(AssignVolumeRequest request, StreamObserver<AssignedData> out) {
         CallCompletion.respond(
                 out,
-                () -> AssignedData.newBuilder()
-                        .setPlace(cluster.assign(request))
-                        // The filer cannot revert an entry if data that a client stored is lost, even in relaxed mode.
-                        .setSynced(true)
-                        .build());
+                () -> parts.log()
+                        .<AssignedData, StatusException>current(() -> AssignedData.newBuilder()
+                                .setPlace(cluster.assign(request))
+                                // The filer cannot revert an entry if data that a client stored is lost, even in
+                                // relaxed mode.
+                                .setSynced(true)
+                                .setEncrypted(isEncrypted(request))
+                                .build()));
+    }
+
+    private boolean isEncrypted(AssignVolumeRequest request) throws IOException {
+        return CallDetails.current().isFileView()
+                && !request.getPath().isEmpty()
+                && namespace.encrypts(EntryPath.parse(request.getPath()));
+    }
+
+    @Override
+    public void keys(KeysRequest request, StreamObserver<KeyRanges> out) {
+        CallCompletion.respond(out, () -> {
+            require(
+                    request.getOffset() >= 0 && request.getOffset() + request.getLength() >= request.getOffset(),
+                    "valid range");
+            return KeyRanges.newBuilder()
+                    .addAllRanges(namespace.keys(request.getFile(), request.getOffset(), request.getLength()))
+                    .build();
+        });
     }
 
     @Override
@@ -135,7 +161,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
     public void resolve(ChangeId id, StreamObserver<ChangeReceipt> out) {
         CallCompletion.respond(out, () -> {
             require(!CallDetails.checked(id).getSession().isEmpty(), "change id");
-            return namespace.receipts().resolve(id);
+            return namespace.stored().receipts().resolve(id);
         });
     }
 
@@ -151,7 +177,8 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
                 .onlyIf(conditions.of(create.getCondition()));
         if (create.getOExcl()) options = options.onlyIf(Precondition.ABSENT);
         try {
-            Written written = namespace.create(path, withTimestamps(create.getEntry()), options);
+            Written written = namespace.create(
+                    path, withTimestamps(create.getEntry()), options, Draft.ofCreated(create.getEntry()));
             manifestWriter.written(path, written.entry());
             return created(written.entry());
         } catch (NamespaceException e) {
@@ -188,7 +215,7 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
                     to,
                     new RenameOptions(
                             request.getReplaces(),
-                            false,
+                            request.getCreatesParents(),
                             Precondition.NONE,
                             new Origin(request.getSignaturesList(), false)
                                     .withId(CallDetails.checked(request.getId()))));
@@ -221,6 +248,9 @@ public final class EntriesService extends EntriesGrpc.EntriesImplBase {
         EntryRefusal kind = rejected.reason() == Reason.PRECONDITION_FAILED
                 ? EntryRefusal.ENTRY_HAS_OTHER_WRITER
                 : EntryTransaction.kind(rejected);
-        return EntryOutcome.newBuilder().setRefusal(kind).setReason(String.valueOf(rejected.getMessage()));
+        return EntryOutcome.newBuilder()
+                .setRefusal(kind)
+                .setNeedsTime(rejected.needsTime())
+                .setReason(String.valueOf(rejected.getMessage()));
     }
 }

@@ -9,11 +9,13 @@ import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.entry.ImpliedDirectory;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.namespace.DeleteOptions;
+import dev.kelpfs.namespace.EntryTree;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.Parents;
 import dev.kelpfs.namespace.Precondition;
+import dev.kelpfs.namespace.RenameOptions;
 import dev.kelpfs.namespace.WriteOptions;
 import dev.kelpfs.namespace.Written;
 import dev.kelpfs.namespace.changelog.ChangeLog;
@@ -60,11 +62,11 @@ final class EntryCalls {
         this.clock = clock;
     }
 
-    LookupDirectoryEntryResponse lookup(LookupDirectoryEntryRequest request)
+    LookupDirectoryEntryResponse lookup(LookupDirectoryEntryRequest request, EntryTree tree)
             throws StatusException, NamespaceException, IOException {
         EntryPath path = path(request.getDirectory(), request.getName());
         long fence = log.latestNanos();
-        Entry entry = ImpliedDirectory.hide(namespace.find(path))
+        Entry entry = ImpliedDirectory.hide(tree.find(path))
                 .orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, path));
         return LookupDirectoryEntryResponse.newBuilder()
                 .setEntry(ChunkIds.withText(entry))
@@ -199,11 +201,16 @@ final class EntryCalls {
         return AppendToEntryResponse.getDefaultInstance();
     }
 
+    /** Deletes a stored entry. */
+    DeleteEntryResponse delete(DeleteEntryRequest request) throws StatusException, IOException {
+        return delete(request, namespace);
+    }
+
     /**
      * Deletes an entry, returning errors in the response. An entry modified after the given time is kept, which counts
      * as success.
      */
-    DeleteEntryResponse delete(DeleteEntryRequest request) throws StatusException, IOException {
+    DeleteEntryResponse delete(DeleteEntryRequest request, EntryTree tree) throws StatusException, IOException {
         EntryPath path = path(request.getDirectory(), request.getName());
         long bound = request.getIfNotModifiedAfter();
         boolean[] isNewer = new boolean[1];
@@ -219,21 +226,21 @@ final class EntryCalls {
                 origin(request.getSignaturesList(), request.getIsFromOtherCluster()));
         DeleteEntryResponse.Builder response = DeleteEntryResponse.newBuilder();
         try {
-            namespace.delete(path, options).ifPresent(response::setMetadataEvent);
+            tree.delete(path, options).ifPresent(response::setMetadataEvent);
         } catch (NamespaceException e) {
             if (!isNewer[0]) response.setError(CallCompletion.inBand(e));
         }
         return response.build();
     }
 
-    AtomicRenameEntryResponse rename(AtomicRenameEntryRequest request)
+    AtomicRenameEntryResponse rename(AtomicRenameEntryRequest request, EntryTree tree)
             throws StatusException, NamespaceException, IOException {
         require(!request.getOldName().isEmpty(), "old_name");
         require(!request.getNewName().isEmpty(), "new_name");
-        namespace.rename(
+        tree.rename(
                 path(request.getOldDirectory(), request.getOldName()),
                 path(request.getNewDirectory(), request.getNewName()),
-                origin(request.getSignaturesList(), false));
+                RenameOptions.DEFAULT.from(origin(request.getSignaturesList(), false)));
         return AtomicRenameEntryResponse.getDefaultInstance();
     }
 

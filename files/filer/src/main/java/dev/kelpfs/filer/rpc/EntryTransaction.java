@@ -6,6 +6,7 @@ import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.namespace.Changes;
 import dev.kelpfs.namespace.DeleteOptions;
+import dev.kelpfs.namespace.EntryTree;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.WriteOptions;
@@ -38,7 +39,7 @@ final class EntryTransaction {
 
     private static final int MAX_LISTED = 1024;
 
-    private final Namespace namespace;
+    private final EntryTree namespace;
     private final ManifestWriter manifestWriter;
     private final ResponseStream<TransactionResponse> out;
     private final QueuedRequests<TransactionRequest> requests;
@@ -49,7 +50,7 @@ final class EntryTransaction {
     private record Written(EntryPath path, Entry entry) {}
 
     private EntryTransaction(
-            Namespace namespace, ManifestWriter manifestWriter, StreamObserver<TransactionResponse> responses) {
+            EntryTree namespace, ManifestWriter manifestWriter, StreamObserver<TransactionResponse> responses) {
         this.namespace = namespace;
         this.manifestWriter = manifestWriter;
         this.out = new ResponseStream<>(responses);
@@ -57,7 +58,7 @@ final class EntryTransaction {
     }
 
     static StreamObserver<TransactionRequest> open(
-            Namespace namespace,
+            EntryTree namespace,
             ManifestWriter manifestWriter,
             StreamObserver<TransactionResponse> responses,
             Executor threads) {
@@ -75,12 +76,14 @@ final class EntryTransaction {
                 first.getBegin().getPathsList().stream().map(EntryPath::parse).toList();
         EntryOutcome outcome = EntryOutcome.getDefaultInstance();
         try {
-            if (first.getBegin().getEndsGovernance()) namespace.changeObjects(paths, this::step);
+            if (first.getBegin().getEndsGovernance() && namespace instanceof Namespace stored)
+                stored.changeObjects(paths, this::step);
             else namespace.change(paths, this::step);
             written.forEach(each -> manifestWriter.written(each.path, each.entry));
         } catch (NamespaceException e) {
             outcome = EntryOutcome.newBuilder()
                     .setRefusal(kind(e))
+                    .setNeedsTime(e.needsTime())
                     .setReason(String.valueOf(e.getMessage()))
                     .build();
         }

@@ -6,8 +6,10 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
+import dev.kelpfs.namespace.EntryTree;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
@@ -110,6 +112,7 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
             EntryStore store,
             ChangeLog log,
             Namespace namespace,
+            BucketFiles view,
             ManifestWriter manifestWriter,
             NamedLocks locks,
             FileLockRouter fileLocks,
@@ -123,8 +126,14 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
             InstantSource clock,
             Ticker ticker,
             Executor threads,
-            BooleanSupplier isStopping) {}
+            BooleanSupplier isStopping) {
+        /** Returns the tree that the current call asks for. Must be called on the thread that received it. */
+        EntryTree tree() {
+            return CallDetails.current().isFileView() ? view : namespace;
+        }
+    }
 
+    private final Parts parts;
     private final EntryCalls entries;
     private final ListingCalls listings;
     private final TransactionCalls transactions;
@@ -143,11 +152,12 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     private final RemoteFiles remote;
 
     private FilerService(Parts parts) {
+        this.parts = parts;
         this.entries = new EntryCalls(parts.namespace, parts.log, parts.manifestWriter, parts.clock);
         this.listings = new ListingCalls(parts.namespace, parts.log, parts.listLimit);
         this.transactions = new TransactionCalls(parts.namespace, parts.clock);
         this.cluster = new ClusterCalls(parts.client, parts.namespace, parts.rules, parts.placement);
-        this.subscriptions = new SubscriptionCalls(parts.log, parts.ticker, parts.self, parts.isStopping);
+        this.subscriptions = new SubscriptionCalls(parts.log, parts.view, parts.ticker, parts.self, parts.isStopping);
         this.values = new KeyValueCalls(parts.store, parts.log, parts.namespace.receipts());
         this.locks = new LockCalls(parts.locks);
         this.fileLocks = parts.fileLocks;
@@ -178,13 +188,14 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
     @Override
     public void lookupDirectoryEntry(
             LookupDirectoryEntryRequest request, StreamObserver<LookupDirectoryEntryResponse> out) {
-        CallCompletion.respond(out, () -> log.current(() -> entries.lookup(request)));
+        CallCompletion.respond(out, () -> log.current(() -> entries.lookup(request, parts.tree())));
     }
 
     @Override
     public void listEntries(ListEntriesRequest request, StreamObserver<ListEntriesResponse> out) {
         CallDetails call = CallDetails.current();
-        stream(out, stream -> listings.list(request, call, stream));
+        EntryTree tree = parts.tree();
+        stream(out, stream -> listings.list(request, tree, call, stream));
     }
 
     @Override
@@ -209,12 +220,12 @@ public final class FilerService extends SeaweedFilerGrpc.SeaweedFilerImplBase {
 
     @Override
     public void deleteEntry(DeleteEntryRequest request, StreamObserver<DeleteEntryResponse> out) {
-        CallCompletion.respond(out, () -> entries.delete(request));
+        CallCompletion.respond(out, () -> entries.delete(request, parts.tree()));
     }
 
     @Override
     public void atomicRenameEntry(AtomicRenameEntryRequest request, StreamObserver<AtomicRenameEntryResponse> out) {
-        CallCompletion.respond(out, () -> entries.rename(request));
+        CallCompletion.respond(out, () -> entries.rename(request, parts.tree()));
     }
 
     @Override

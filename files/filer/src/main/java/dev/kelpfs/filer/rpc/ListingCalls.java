@@ -4,6 +4,7 @@ import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.namespace.EntryTree;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
@@ -46,7 +47,7 @@ final class ListingCalls {
         this.defaultLimit = defaultLimit;
     }
 
-    void list(ListEntriesRequest request, CallDetails call, ResponseStream<ListEntriesResponse> out)
+    void list(ListEntriesRequest request, EntryTree tree, CallDetails call, ResponseStream<ListEntriesResponse> out)
             throws StatusException, IOException {
         EntryPath directory = EntryCalls.path(request.getDirectory(), "");
         NameRange range =
@@ -55,7 +56,7 @@ final class ListingCalls {
         long snapshot = request.getSnapshotTsNs() == 0 ? log.latestNanos() : request.getSnapshotTsNs();
         call.snapshot(snapshot);
         long[] sent = new long[1];
-        namespace.list(directory, range.expecting(limit), entry -> {
+        tree.list(directory, range.expecting(limit), entry -> {
             ListEntriesResponse.Builder response = ListEntriesResponse.newBuilder()
                     .setEntry(
                             request.getOmitChunks()

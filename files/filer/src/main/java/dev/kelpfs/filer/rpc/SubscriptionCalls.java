@@ -1,6 +1,8 @@
 package dev.kelpfs.filer.rpc;
 
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
+import dev.kelpfs.filesystem.bucket.FileEvents;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.subscription.Subscribers;
 import dev.kelpfs.namespace.subscription.Subscribers.Registration;
@@ -12,12 +14,16 @@ import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Handles the calls that subscribe to the change log. Source: docs/protocol/filer.md, Subscriptions. */
 final class SubscriptionCalls {
     private final ChangeLog log;
+    private final BucketFiles view;
     private final Subscribers subscribers;
     private final Ticker ticker;
     private final Supplier<String> self;
@@ -29,9 +35,11 @@ final class SubscriptionCalls {
      * @param self this filer's address
      * @param isStopping returns true when all subscriptions must end
      */
-    SubscriptionCalls(ChangeLog log, Ticker ticker, Supplier<String> self, BooleanSupplier isStopping) {
+    SubscriptionCalls(
+            ChangeLog log, BucketFiles view, Ticker ticker, Supplier<String> self, BooleanSupplier isStopping) {
         this.isStopping = isStopping;
         this.log = log;
+        this.view = view;
         this.subscribers = new Subscribers();
         this.ticker = ticker;
         this.self = self;
@@ -55,13 +63,28 @@ final class SubscriptionCalls {
                                 + request.getClientName() + " id " + request.getClientId())
                         .asException());
         try (registration) {
-            new Subscription(log, ticker, request, out::send)
+            new Subscription(log, ticker, request, call.isFileView() ? translating(out) : out::send)
                     .run(() -> registration.isReplaced() || out.isCancelled() || isStopping.getAsBoolean());
         }
         // Fail the call on shutdown; a normal completion would tell the subscriber that it has received all requested
         // events.
         if (isStopping.getAsBoolean())
             throw Status.UNAVAILABLE.withDescription("filer is shutting down").asException();
+    }
+
+    private Subscription.Sender translating(ResponseStream<SubscribeMetadataResponse> out) {
+        FileEvents events = view.events();
+        return message -> {
+            List<SubscribeMetadataResponse> batch = new ArrayList<>(message.getEventsList());
+            batch.addFirst(
+                    batch.isEmpty()
+                            ? message
+                            : message.toBuilder().clearEvents().build());
+            for (SubscribeMetadataResponse stored : batch) {
+                Optional<SubscribeMetadataResponse> event = events.translate(stored);
+                if (event.isPresent()) out.send(event.get());
+            }
+        };
     }
 
     ListMetadataSubscribersResponse subscribers(ListMetadataSubscribersRequest request) {

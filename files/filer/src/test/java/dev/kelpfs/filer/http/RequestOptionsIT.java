@@ -3,8 +3,8 @@ package dev.kelpfs.filer.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
-import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filer.FilerCluster;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.serving.Server;
@@ -23,6 +23,7 @@ import dev.kelpfs.wire.filer.SeaweedFilerGrpc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -228,47 +229,6 @@ class RequestOptionsIT {
                 .isEqualTo(201);
     }
 
-    /** Regression test: S3 kept serving the latest version, so data written around the gateway was never visible. */
-    @Test
-    void rejectsDirectChangesToVersionedObjects() throws IOException {
-        create(
-                "buckets/versioned",
-                entry -> entry.setIsDirectory(true)
-                        .setAttributes(entry.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | 0755))
-                        .putExtended("Seaweed-X-Amz-Versioning", ByteString.copyFromUtf8("Enabled")));
-        assertThat(send("POST", "/buckets/versioned/object.versions/", "").status())
-                .isEqualTo(201);
-        assertThat(send("PUT", "/buckets/versioned/other", "x").status()).isEqualTo(201);
-        for (String bypass : List.of(
-                "PUT ",
-                "DELETE ",
-                "POST ?cp.from=/buckets/versioned/other",
-                "POST ?mv.from=/buckets/versioned/other")) {
-            String target = bypass.replaceFirst("\\w+ ", "/buckets/versioned/object");
-            RawResponse response = send(bypass.substring(0, bypass.indexOf(' ')), target, "");
-            assertThat(response.status()).as("%s: %s", bypass, response.text()).isEqualTo(409);
-        }
-        for (String form : List.of("do=delete&name=object", "do=rename&name=other&to=object")) {
-            String type = "application/x-www-form-urlencoded";
-            assertThat(send("POST", "/buckets/versioned/?page", form, "Content-Type", type)
-                            .status())
-                    .as(form)
-                    .isEqualTo(409);
-        }
-        assertThat(send("GET", "/buckets/versioned/object", "").status()).isEqualTo(404);
-        ByteString latest = ByteString.copyFromUtf8("v_1");
-        create(
-                "buckets/versioned/object.versions",
-                entry -> entry.setIsDirectory(true)
-                        .setAttributes(entry.getAttributes().toBuilder().setFileMode(EntryMode.DIRECTORY | 0755))
-                        .putExtended("Seaweed-X-Amz-Latest-Version-File-Name", latest));
-        assertThat(send("PUT", "/buckets/versioned/object.versions/v_1", "the latest")
-                        .status())
-                .isEqualTo(201);
-        assertThat(read("/buckets/versioned/object")).isEqualTo("the latest");
-        assertThat(read("/buckets/versioned/other")).isEqualTo("x");
-    }
-
     @Test
     void alwaysCreatesParentDirectory() throws IOException {
         assertThat(send("PUT", "/nowhere/f?skipCheckParentDir=true", "x").status())
@@ -402,5 +362,37 @@ class RequestOptionsIT {
                                 "*")
                         .status())
                 .isEqualTo(400);
+    }
+
+    /** Regression test: S3 kept serving the latest version, so data written around the gateway was lost. */
+    @Test
+    void changesToVersionedObjectsAddVersions() throws IOException {
+        assertThat(send("POST", "/buckets/versioned/", "", "Seaweed-X-Amz-Versioning", "Enabled")
+                        .status())
+                .isEqualTo(201);
+        assertThat(send("POST", "/buckets/versioned/object.versions/", "").status())
+                .isEqualTo(403);
+        assertThat(send("PUT", "/buckets/versioned/other", "x").status()).isEqualTo(201);
+        for (String change : List.of(
+                "PUT ",
+                "DELETE ",
+                "POST ?cp.from=/buckets/versioned/other",
+                "POST ?mv.from=/buckets/versioned/other")) {
+            String target = change.replaceFirst("\\w+ ", "/buckets/versioned/object");
+            RawResponse response = send(change.substring(0, change.indexOf(' ')), target, "");
+            assertThat(response.status()).as("%s: %s", change, response.text()).isBetween(201, 204);
+        }
+        assertThat(read("/buckets/versioned/object")).isEqualTo("x");
+        String type = "application/x-www-form-urlencoded";
+        for (String form : List.of("do=rename&name=object&to=other", "do=delete&name=other"))
+            assertThat(send("POST", "/buckets/versioned/?page", form, "Content-Type", type)
+                            .status())
+                    .isEqualTo(303);
+        List<Entry> versions = new ArrayList<>();
+        cluster.files()
+                .namespace()
+                .list(EntryPath.parse("/buckets/versioned/object.versions"), NameRange.ALL, versions::add);
+        assertThat(versions).hasSize(5);
+        assertThat(send("GET", "/buckets/versioned/other", "").status()).isEqualTo(404);
     }
 }

@@ -15,9 +15,10 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
+import dev.kelpfs.filesystem.bucket.Modifications;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.ManifestWriter;
-import dev.kelpfs.filesystem.data.Modifications;
 import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.WriteOptions;
@@ -73,7 +74,7 @@ class ModificationsTest {
                 new BucketPaths(EntryPath.parse("/buckets")),
                 () -> PathRules.NONE)) {
             Modifications modifications = new Modifications(
-                    namespace,
+                    view(namespace, log),
                     new ManifestWriter(namespace, writer, placement, false),
                     new FileWriter(
                             writer,
@@ -126,7 +127,7 @@ class ModificationsTest {
                 new BucketPaths(EntryPath.parse("/buckets")),
                 () -> PathRules.NONE)) {
             Modifications modifications = new Modifications(
-                    namespace,
+                    view(namespace, log),
                     new ManifestWriter(namespace, writer, placement, false),
                     new FileWriter(
                             writer,
@@ -183,5 +184,12 @@ class ModificationsTest {
         public void discard(Collection<FileId> ids) {
             ids.forEach(stored::remove);
         }
+    }
+
+    /** Returns a view for paths outside all buckets, which needs no keys or quotas. */
+    private static BucketFiles view(Namespace namespace, ChangeLog log) {
+        BucketPaths buckets = new BucketPaths(EntryPath.parse("/buckets"));
+        return new BucketFiles(new BucketFiles.Parts(
+                namespace, log, buckets, null, null, null, null, null, null, InstantSource.system(), new Random(1)));
     }
 }

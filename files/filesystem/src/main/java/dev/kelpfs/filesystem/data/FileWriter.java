@@ -40,9 +40,27 @@ public final class FileWriter {
     private final PathPlacement placement;
     private final Settings settings;
     private final InstantSource clock;
+    private final EncryptedPaths encrypted;
+
+    /** Selects the paths whose data is encrypted regardless of the settings. */
+    @FunctionalInterface
+    public interface EncryptedPaths {
+        boolean contains(EntryPath path) throws IOException;
+    }
 
     public FileWriter(
             ChunkWriter chunks, Namespace namespace, PathPlacement placement, Settings settings, InstantSource clock) {
+        this(chunks, namespace, placement, settings, clock, _ -> false);
+    }
+
+    private FileWriter(
+            ChunkWriter chunks,
+            Namespace namespace,
+            PathPlacement placement,
+            Settings settings,
+            InstantSource clock,
+            EncryptedPaths encrypted) {
+        this.encrypted = encrypted;
         this.chunks = chunks;
         this.namespace = namespace;
         this.placement = placement;
@@ -52,8 +70,18 @@ public final class FileWriter {
 
     /** Returns a writer for the same files that encrypts their data. */
     public FileWriter encrypting() {
-        Settings encrypted = new Settings(settings.chunkBytes, settings.inlineBelowBytes, true);
-        return new FileWriter(chunks, namespace, placement, encrypted, clock);
+        return encrypting(_ -> true);
+    }
+
+    /** Returns a writer for the same files that also encrypts the data of some paths. */
+    public FileWriter encrypting(EncryptedPaths paths) {
+        return new FileWriter(
+                chunks,
+                namespace,
+                placement,
+                settings,
+                clock,
+                path -> encrypted.contains(path) || paths.contains(path));
     }
 
     /** Returns the filer's clock. */
@@ -93,7 +121,7 @@ public final class FileWriter {
     }
 
     /** Returns the data chunks that a manifest lists, at any depth. */
-    List<FileChunk> listedIn(FileChunk manifest) throws IOException {
+    public List<FileChunk> listedIn(FileChunk manifest) throws IOException {
         return chunks.manifests().resolve(List.of(manifest), 0, Long.MAX_VALUE);
     }
 
@@ -112,7 +140,8 @@ public final class FileWriter {
                 .at(spec.offset())
                 .expecting(spec.expectedBytes())
                 .inliningBelow(inlineBelowBytes(path, spec))
-                .withFormat(new WritePlan.Format(chunkBytes, spec.mime(), settings.encryptsData, isSynced));
+                .withFormat(new WritePlan.Format(
+                        chunkBytes, spec.mime(), settings.encryptsData || encrypted.contains(path), isSynced));
     }
 
     private int inlineBelowBytes(EntryPath path, WriteSpec spec) {

@@ -4,12 +4,15 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.chunks.DecryptingStream;
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.chunks.VisibleChunks;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.RangeSource;
 import dev.kelpfs.filesystem.kms.KeyManagement;
 import dev.kelpfs.filesystem.object.ObjectError;
 import dev.kelpfs.filesystem.object.ObjectException;
+import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SSEType;
 import dev.kelpfs.wire.kelp.KeyRange;
 import dev.kelpfs.wire.s3.BucketMetadata;
@@ -19,9 +22,12 @@ import java.io.InputStream;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
@@ -131,8 +137,50 @@ public final class ObjectKeys {
                     count == 0 ? List.<Segment>of() : Segment.of(object, EncryptionAttributes.iv(object))) {
                 if (segment.end() > from && segment.start() < from + count) ranges.add(range(segment, key));
             }
-            return new DecryptingStream(files.open(object, from, count), ranges, from);
+            InputStream stored = object.getContent().isEmpty()
+                    ? files.open(object.getChunksList(), from, count)
+                    : files.open(object, from, count);
+            return new DecryptingStream(stored, ranges, from);
         };
+    }
+
+    /**
+     * Returns the keys for a range of a file, in which chunks of encrypted objects may be mixed with others.
+     *
+     * @param chunks without manifests
+     * @param objects returns the object that an encrypted chunk was written for
+     * @throws ObjectException ACCESS_DENIED if a customer's key is needed
+     */
+    public List<KeyRange> ranges(List<FileChunk> chunks, long from, long to, Function<FileChunk, Entry> objects)
+            throws IOException {
+        IdentityHashMap<Entry, byte[]> objectKeys = new IdentityHashMap<>();
+        List<KeyRange> ranges = new ArrayList<>();
+        for (VisibleChunks.Extent extent : VisibleChunks.between(chunks, from, to)) {
+            FileChunk chunk = extent.chunk();
+            if (chunk.getSseType() == SSEType.NONE) continue;
+            if (chunk.getSseType() == SSEType.SSE_C)
+                throw ObjectError.ACCESS_DENIED.failure(EncryptedContentException.REASON);
+            Entry object = objects.apply(chunk);
+            if (isPlain(object)) throw new IOException("the key of " + object.getName() + " is missing from its entry");
+            if (!objectKeys.containsKey(object)) objectKeys.put(object, keyOf(object));
+            Segment whole = Segment.ofChunk(object, chunk);
+            long offset = whole.offset() + extent.start() - whole.start();
+            ranges.add(range(
+                    new Segment(extent.start(), extent.end(), whole.iv(), offset, whole.key()),
+                    Objects.requireNonNull(objectKeys.get(object))));
+        }
+        return ranges;
+    }
+
+    /** Returns the setting that encrypts new content in the same way as an object with a server-managed key. */
+    public static EncryptionConfiguration settingOf(Entry object) {
+        String name = object.getExtendedOrDefault(EncryptionAttributes.KEY_NAME, ByteString.EMPTY)
+                .toStringUtf8();
+        return EncryptionConfiguration.newBuilder()
+                .setSseAlgorithm(name.isEmpty() ? AES : KMS)
+                .setKmsKeyId(name)
+                .setBucketKeyEnabled(object.containsExtended(EncryptionAttributes.BUCKET_KEY))
+                .build();
     }
 
     private byte[] keyOf(Entry object) throws IOException {

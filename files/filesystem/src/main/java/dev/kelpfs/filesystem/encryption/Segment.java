@@ -51,15 +51,29 @@ record Segment(long start, long end, byte[] iv, long offset, Optional<KeyRecord>
         for (FileChunk chunk : chunks.stream()
                 .sorted(Comparator.comparingLong(FileChunk::getOffset))
                 .toList()) {
-            KeyRecord key = KeyRecord.parse(chunk.getSseMetadata());
-            segments.add(new Segment(
-                    chunk.getOffset(),
-                    chunk.getOffset() + chunk.getSize(),
-                    key.bytes("iv"),
-                    key.offset(),
-                    Optional.of(key).filter(KeyRecord::isWrapped)));
+            segments.add(ofChunk(chunk));
         }
         return segments;
+    }
+
+    /** Returns a segment that contains one chunk of an object. */
+    static Segment ofChunk(Entry object, FileChunk chunk) {
+        if (!chunk.getSseMetadata().isEmpty()) return ofChunk(chunk);
+        return of(object, EncryptionAttributes.iv(object)).stream()
+                .filter(segment -> segment.end > chunk.getOffset())
+                .findFirst()
+                .orElseThrow(() -> ObjectError.NOT_IMPLEMENTED.failure(
+                        "no key is known for the data at offset " + chunk.getOffset()));
+    }
+
+    private static Segment ofChunk(FileChunk chunk) {
+        KeyRecord key = KeyRecord.parse(chunk.getSseMetadata());
+        return new Segment(
+                chunk.getOffset(),
+                chunk.getOffset() + chunk.getSize(),
+                key.bytes("iv"),
+                key.offset(),
+                Optional.of(key).filter(KeyRecord::isWrapped));
     }
 
     private static List<Segment> parse(ByteString parts) {

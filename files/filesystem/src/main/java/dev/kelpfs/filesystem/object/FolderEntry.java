@@ -2,6 +2,7 @@ package dev.kelpfs.filesystem.object;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.kelpfs.entry.DeletedDirectory;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.ImpliedDirectory;
 import dev.kelpfs.wire.filer.Entry;
@@ -104,7 +105,7 @@ public record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entr
 
     /** Returns whether nothing is lost if the directory is removed once it is empty. */
     public boolean isDisposable() {
-        return isPlain() && directory.getExtendedCount() == 0 && directory.getQuota() == 0;
+        return isPlain() && DeletedDirectory.unmark(directory).getExtendedCount() == 0 && directory.getQuota() == 0;
     }
 
     /**
@@ -113,7 +114,7 @@ public record FolderEntry(Entry directory, Optional<Entry> object, Optional<Entr
      * @throws ObjectException NOT_IMPLEMENTED if both objects exist and {@code a/} has data on volume
      *     servers, because the filer would not see chunks inside the attribute and would delete them as unreferenced
      */
-    Entry toEntry() {
+    public Entry toEntry() {
         if (isPlain()) return directory;
         if (object.isPresent()
                 && marker.filter(each -> each.getChunksCount() > 0).isPresent()) {

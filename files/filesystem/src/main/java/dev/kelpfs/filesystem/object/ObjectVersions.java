@@ -6,6 +6,7 @@ import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filesystem.EntryLookup;
 import dev.kelpfs.fs.Changes;
 import dev.kelpfs.wire.filer.Entry;
@@ -61,12 +62,11 @@ public final class ObjectVersions {
             case ENABLED ->
                 add(
                         changes,
+                        bucket,
                         location,
-                        DefaultRetention.of(bucket)
-                                .map(retention -> retention.protect(object, now))
-                                .orElse(object),
+                        WriteAttributes.isDraft(object) ? object : retained(bucket, object, now),
                         now);
-            case SUSPENDED -> putNull(changes, location, object, now);
+            case SUSPENDED -> putNull(changes, bucket, location, object, now);
         };
     }
 
@@ -90,8 +90,8 @@ public final class ObjectVersions {
                 .build());
         return Optional.of(
                 versioning == Versioning.ENABLED
-                        ? add(changes, location, marker, now)
-                        : putNullMarker(changes, location, marker, now));
+                        ? add(changes, bucket, location, marker, now)
+                        : putNullMarker(changes, bucket, location, marker, now));
     }
 
     /** Finds the latest version, which may be a delete marker. */
@@ -163,7 +163,8 @@ public final class ObjectVersions {
     }
 
     /** Adds a version and makes it the latest. */
-    private StoredObject add(Changes changes, KeyLocation location, Entry object, Instant now) throws IOException {
+    private StoredObject add(Changes changes, Entry bucket, KeyLocation location, Entry object, Instant now)
+            throws IOException {
         Optional<StoredObject> previous = latest(EntryLookup.in(changes, files), location);
         long nanos = nanosAfter(previous, now);
         VersionFolder folder = folder(EntryLookup.in(changes, files), location)
@@ -171,17 +172,23 @@ public final class ObjectVersions {
         boolean isReversed = VersionId.nanos(folder.latestId()).isEmpty() || VersionId.isReversed(folder.latestId());
         String id = VersionId.of(nanos, random.nextLong(), isReversed);
         Entry version = version(object, id, now, nanos);
-        demote(changes, location, previous, nanos);
+        demote(changes, bucket, location, previous, nanos);
         putLatest(changes, location, folder, VersionFolder.fileName(id), version);
         return new StoredObject(location.key(), version);
     }
 
     /** Replaces the null version and makes it the latest. */
-    private StoredObject putNull(Changes changes, KeyLocation location, Entry object, Instant now) throws IOException {
+    private StoredObject putNull(Changes changes, Entry bucket, KeyLocation location, Entry object, Instant now)
+            throws IOException {
         Optional<StoredObject> previous = latest(EntryLookup.in(changes, files), location);
         long nanos = nanosAfter(previous, now);
         Entry version = version(object, VersionId.NULL, now, nanos);
-        demote(changes, location, previous.filter(each -> !each.versionId().equals(VersionId.NULL)), nanos);
+        demote(
+                changes,
+                bucket,
+                location,
+                previous.filter(each -> !each.versionId().equals(VersionId.NULL)),
+                nanos);
         PlainObjects.put(changes, location, version);
         Optional<VersionFolder> folder = folder(EntryLookup.in(changes, files), location);
         if (folder.isPresent()) {
@@ -193,12 +200,17 @@ public final class ObjectVersions {
     }
 
     /** Replaces the null version with a delete marker and makes that the latest version. */
-    private StoredObject putNullMarker(Changes changes, KeyLocation location, Entry marker, Instant now)
+    private StoredObject putNullMarker(Changes changes, Entry bucket, KeyLocation location, Entry marker, Instant now)
             throws IOException {
         Optional<StoredObject> previous = latest(EntryLookup.in(changes, files), location);
         long nanos = nanosAfter(previous, now);
         Entry version = version(marker, VersionId.NULL, now, nanos);
-        demote(changes, location, previous.filter(each -> !each.versionId().equals(VersionId.NULL)), nanos);
+        demote(
+                changes,
+                bucket,
+                location,
+                previous.filter(each -> !each.versionId().equals(VersionId.NULL)),
+                nanos);
         VersionFolder folder = folder(EntryLookup.in(changes, files), location)
                 .orElseGet(() -> VersionFolder.create(marker.getAttributes()));
         // Write the marker first, so that change log consumers can tell that the null version was replaced rather than
@@ -238,18 +250,28 @@ public final class ObjectVersions {
         return version.build();
     }
 
-    /** Records when a version became noncurrent, for lifecycle rules. */
-    private static void demote(Changes changes, KeyLocation location, Optional<StoredObject> previous, long nanos)
+    /** Records when a version became noncurrent, for lifecycle rules. A draft is finished, since nobody can continue it. */
+    private static void demote(
+            Changes changes, Entry bucket, KeyLocation location, Optional<StoredObject> previous, long nanos)
             throws IOException {
         if (previous.isEmpty()) return;
         ByteString since = ByteString.copyFromUtf8(Long.toString(nanos));
+        Entry demoted = previous.get().entry().toBuilder()
+                .putExtended(VersionFolder.NONCURRENT_SINCE, since)
+                .removeExtended(WriteAttributes.DRAFT)
+                .build();
+        boolean wasDraft = WriteAttributes.isDraft(previous.get().entry());
         replace(
                 changes,
                 location,
                 previous.get(),
-                previous.get().entry().toBuilder()
-                        .putExtended(VersionFolder.NONCURRENT_SINCE, since)
-                        .build());
+                wasDraft ? retained(bucket, demoted, Instant.EPOCH.plusNanos(nanos)) : demoted);
+    }
+
+    private static Entry retained(Entry bucket, Entry version, Instant now) {
+        return DefaultRetention.of(bucket)
+                .map(retention -> retention.protect(version, now))
+                .orElse(version);
     }
 
     /**
@@ -300,6 +322,9 @@ public final class ObjectVersions {
         Optional<StoredObject> next = wasLatest ? newest(before, location, version.versionId()) : Optional.empty();
         if (version.isPlain()) PlainObjects.delete(changes, location);
         else changes.delete(path(location, version));
+        // Writing the null version shows its directory again if a file protocol has removed that.
+        if (next.isPresent() && next.get().isPlain())
+            PlainObjects.put(changes, location, next.get().entry());
         Optional<VersionFolder> folder = folder(before, location);
         if (folder.isEmpty()) return;
         if (changes.isEmpty(location.versions())) {

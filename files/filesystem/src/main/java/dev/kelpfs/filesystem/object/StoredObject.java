@@ -47,7 +47,7 @@ public record StoredObject(String key, Entry entry) {
     }
 
     /** Returns whether the entry is at the object's own path rather than in its versions directory. */
-    boolean isPlain() {
+    public boolean isPlain() {
         return !isDeleteMarker() && (versionId().isEmpty() || versionId().equals(VersionId.NULL));
     }
 

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * computed once, then updated from the filer's change log before each write. In-flight uploads hold a reservation until
  * they are committed, so concurrent writers cannot jointly exceed the quota. Thread-safe.
  */
-final class BucketUsage {
+public final class BucketUsage {
     /**
      * Age at which an uncommitted reservation is released; its write is assumed to have failed with an unknown outcome.
      */
@@ -39,7 +39,7 @@ final class BucketUsage {
     /** Change log position up to which changes have been counted, in nanoseconds since the epoch. */
     private long countedNanos;
 
-    BucketUsage(FileTree files) {
+    public BucketUsage(FileTree files) {
         this.files = files;
     }
 
@@ -58,7 +58,7 @@ final class BucketUsage {
     }
 
     /** Quota reserved for one write. Used by one thread at a time. */
-    final class Reservation {
+    public final class Reservation {
         private final CountedBucket bucket;
         private final long quota;
         private long bytes;
@@ -95,7 +95,8 @@ final class BucketUsage {
                             + " bytes free); delete objects or raise the quota with s3.bucket.quota");
         }
 
-        void release() {
+        /** Frees the reserved space. */
+        public void release() {
             synchronized (BucketUsage.this) {
                 bucket.reserved -= bytes;
                 bytes = 0;
@@ -127,6 +128,22 @@ final class BucketUsage {
             }
         }
         return new Reservation(counted, quota, replaced);
+    }
+
+    /**
+     * Reserves space for a change that is about to be committed. The caller releases it after the commit.
+     *
+     * @throws ObjectException QUOTA_EXCEEDED if there is not enough
+     */
+    public synchronized Reservation require(EntryPath bucket, long quota, long bytes) throws IOException {
+        Reservation reservation = reserve(bucket, quota, 0);
+        reservation.grow(bytes);
+        return reservation;
+    }
+
+    /** Returns whether a bucket's size is known, so that {@link #require} will not scan it. */
+    public synchronized boolean isCounted(EntryPath bucket) {
+        return buckets.containsKey(bucket);
     }
 
     /** Registers an uploaded write's reservation, which stays open until the write is committed or discarded. */
@@ -208,7 +225,7 @@ final class BucketUsage {
         if (counted != null) counted.changed(path, sign * size(entry));
     }
 
-    static long size(Entry entry) {
+    public static long size(Entry entry) {
         return Math.max(EntryContent.size(entry), entry.getContent().size());
     }
 }

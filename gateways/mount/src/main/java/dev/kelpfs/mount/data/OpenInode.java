@@ -269,7 +269,20 @@ public final class OpenInode {
      * @throws IOException if the cluster did not accept them; they stay buffered and the next call retries
      */
     public void commit(boolean durable) throws IOException {
-        locked(() -> (hasChanges() || durable) && mount.withRenamesBlocked(() -> commitLocked(durable)));
+        locked(() -> (hasChanges() || durable) && mount.withRenamesBlocked(() -> commitLocked(durable, false)));
+    }
+
+    /**
+     * Like {@link #commit}, on close, which ends the file's version in a bucket.
+     *
+     * @param isLast false if another descriptor may remain. A shell closes one before its command writes, so an empty file is then left unfinished
+     */
+    void finish(boolean isLast) throws IOException {
+        locked(() -> {
+            boolean finishes = isLast || file.size() > 0;
+            return (finishes ? file.isUnfinished() : hasChanges())
+                    && mount.withRenamesBlocked(() -> commitLocked(false, finishes));
+        });
     }
 
     /** Fails once after writes were discarded, because applications ignore the result of an unlock. */
@@ -300,7 +313,7 @@ public final class OpenInode {
         });
     }
 
-    private boolean commitLocked(boolean durable) throws IOException {
+    private boolean commitLocked(boolean durable, boolean finishes) throws IOException {
         Optional<EntryPath> path = mount.nodes().path(node);
         // Nothing to commit: an unlinked file is discarded on the last close.
         if (path.isEmpty()) return false;
@@ -311,7 +324,7 @@ public final class OpenInode {
             file.change(change -> change.setId(attempt));
         }
         Freshness.Mark mark = mount.freshness().mark();
-        if (!file.commit(path.get(), durable)) {
+        if (!(finishes ? file.finish(path.get()) : file.commit(path.get(), durable))) {
             // Another client wrote to the file concurrently, so the page cache may be missing those writes.
             node.setContentStamp(0);
             mount.contentReplaced().accept(node);
@@ -422,5 +435,10 @@ public final class OpenInode {
             orphaned = List.of();
             return unreferenced;
         });
+    }
+
+    /** Returns whether {@link #finish} has anything to do. Never blocks. */
+    boolean isUnfinished() {
+        return file.isUnfinished();
     }
 }

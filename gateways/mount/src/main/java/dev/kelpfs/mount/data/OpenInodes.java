@@ -141,7 +141,7 @@ public final class OpenInodes {
             boolean isOpen = opened != null && opened.file == file && !(opened.isAdopted && opened.isClosed);
             if (isOpen) return;
         }
-        file.commit(false);
+        file.finish(true);
         Optional<OpenInode> opened = find(node);
         // A concurrent reopen may have read the entry before the commit.
         if (opened.isPresent() && opened.get() != file) file.passTo(opened.get());
@@ -280,7 +280,7 @@ public final class OpenInodes {
             synchronized (files) {
                 if (!isUnused(opened) || files.get(opened.node.id()) != opened) return;
                 // The file may have been modified by path since the last close.
-                if (isStored || !opened.file.hasChanges()) {
+                if (isStored || !opened.file.isUnfinished()) {
                     files.remove(opened.node.id());
                     break;
                 }
@@ -313,8 +313,12 @@ public final class OpenInodes {
      *     disk
      */
     private void store(Opened opened) throws IOException {
+        boolean isLast;
+        synchronized (files) {
+            isLast = opened.openCount == 0;
+        }
         try {
-            opened.file.commit(false);
+            opened.file.finish(isLast);
         } catch (IOException e) {
             Optional<EntryPath> path = mount.nodes().path(opened.node);
             if (Failures.isTransient(e) && path.isPresent()) {

@@ -2,6 +2,7 @@ package dev.kelpfs.mount.filer;
 
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.fs.FilerFiles;
 import dev.kelpfs.mount.kernel.MustWaitException;
@@ -40,7 +41,7 @@ public final class ClusterFiles extends FilerFiles {
     public Optional<Entry> deleteOpen(EntryPath path, Predicate<Entry> isOpen) throws IOException {
         return change(List.of(path), transaction -> {
             Optional<Entry> last = Optional.of(transaction.require(path))
-                    .filter(existing -> existing.getHardLinkCounter() <= 1 && isOpen.test(existing));
+                    .filter(existing -> ownsData(existing) && isOpen.test(existing));
             if (last.isPresent()) transaction.deleteKeepingData(path);
             else transaction.delete(path);
             return last;
@@ -57,9 +58,7 @@ public final class ClusterFiles extends FilerFiles {
             throws IOException {
         return change(List.of(from, to), transaction -> {
             Entry file = transaction.require(from);
-            Optional<Entry> last = transaction
-                    .find(to)
-                    .filter(existing -> existing.getHardLinkCounter() <= 1 && isOpen.test(existing));
+            Optional<Entry> last = transaction.find(to).filter(existing -> ownsData(existing) && isOpen.test(existing));
             if (last.isPresent()) transaction.deleteKeepingData(to);
             else transaction.delete(to);
             transaction.deleteKeepingData(from);
@@ -98,6 +97,11 @@ public final class ClusterFiles extends FilerFiles {
             transaction.put(other, changed(first, nowNanos));
             return first;
         });
+    }
+
+    /** Returns whether the data goes away with the entry: no other link has it, and it does not remain as a version. */
+    private static boolean ownsData(Entry file) {
+        return file.getHardLinkCounter() <= 1 && !WriteAttributes.isRetained(file);
     }
 
     private static Entry changed(Entry entry, long nowNanos) {

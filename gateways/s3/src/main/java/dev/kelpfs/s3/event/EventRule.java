@@ -1,5 +1,6 @@
 package dev.kelpfs.s3.event;
 
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.s3.protocol.XmlWriter;
 import java.util.Arrays;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.List;
  */
 public record EventRule(String id, Form form, String arn, List<String> events, Filter filter) {
     /** The bucket attribute that holds all rules as an XML document; absent if there are none. */
-    public static final String ATTRIBUTE = "s3-bucket-notification-configuration-xml";
+    public static final String ATTRIBUTE = BucketFiles.NOTIFICATIONS;
 
     /** The target types that AWS distinguishes. Kelp handles all of them identically. */
     public enum Form {

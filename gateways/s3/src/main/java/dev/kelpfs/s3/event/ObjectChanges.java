@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.filesystem.object.PlainObjects;
 import dev.kelpfs.filesystem.object.StoredObject;
@@ -20,8 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates file changes into object events. Ignores the gateways' internal bookkeeping, such as marking a version as
@@ -104,7 +107,12 @@ public final class ObjectChanges {
                     : origin;
             String id = id(bucket, key, cause);
             Optional<EventType> type;
-            if (now == null) {
+            if (isDraftOnly(old, now)) {
+                type = Optional.empty();
+            } else if (old != null && now != null && WriteAttributes.isDraft(old.entry()) && !isRewritten(old, now)) {
+                // Another client's write or deletion has finished the draft.
+                type = Optional.of(EventType.PUT);
+            } else if (now == null) {
                 boolean isReplaced = id.equals(lastMarked) && isNullVersion(latest);
                 type = isReplaced ? Optional.empty() : removal(cause);
             } else if (old == null || isWritten(old, now, origin)) {
@@ -117,6 +125,21 @@ public final class ObjectChanges {
             type.ifPresent(found -> events.add(new ObjectEvent(found, bucket, latest, nanos, cause)));
         }
         return events;
+    }
+
+    /** Returns whether a change only concerns a file that is still being written, which is reported once it is closed. */
+    private static boolean isDraftOnly(@Nullable StoredObject old, @Nullable StoredObject now) {
+        if (now != null) return WriteAttributes.isDraft(now.entry());
+        return old != null
+                && WriteAttributes.isDraft(old.entry())
+                && !old.versionId().isEmpty();
+    }
+
+    /** Returns whether the filer has recorded another write, or an S3 request has replaced what it recorded. */
+    private static boolean isRewritten(StoredObject old, StoredObject now) {
+        return !Objects.equals(
+                old.entry().getExtendedMap().get(WriteAttributes.ID),
+                now.entry().getExtendedMap().get(WriteAttributes.ID));
     }
 
     private static boolean isNullVersion(StoredObject object) {
@@ -150,6 +173,7 @@ public final class ObjectChanges {
      * reliable: the filer may reorganize unchanged content, and some clients record times in whole seconds.
      */
     private static boolean isWritten(StoredObject old, StoredObject now, Optional<EventOrigin> origin) {
+        if (isRewritten(old, now)) return true;
         if (old.modified().equals(now.modified()) && old.bytes() == now.bytes()) return false;
         return origin.filter(found -> found.type().isCreation()).isPresent()
                 || !old.entry().getChunksList().equals(now.entry().getChunksList())

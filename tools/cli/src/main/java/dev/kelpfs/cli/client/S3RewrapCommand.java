@@ -62,8 +62,8 @@ public final class S3RewrapCommand {
         } catch (ConfigurationException e) {
             throw new IOException(e.getMessage(), e);
         }
-        try (RemoteFileTree files =
-                        RemoteFileTree.connect(FilerClientOptions.of(filers).withTls(tls), id -> "");
+        try (RemoteFileTree files = RemoteFileTree.connectStored(
+                        FilerClientOptions.of(filers).withTls(tls), id -> "");
                 KeyManagement service =
                         KeyManagement.start(settings, invocation.context().ticker())) {
             String bucket = invocation.flags().text("bucket");

@@ -74,8 +74,8 @@ public final class WhyCommand {
         // Probe the filer first to fail fast; connecting the file tree below has a longer timeout.
         FilerAccess.connect(invocation, tool, "filer").close();
         List<ServerAddress> filers = ServerAddress.parseList(invocation.flags().text("filer"));
-        try (RemoteFileTree files =
-                        RemoteFileTree.connect(FilerClientOptions.of(filers).withTls(tls), id -> "");
+        try (RemoteFileTree files = RemoteFileTree.connectStored(
+                        FilerClientOptions.of(filers).withTls(tls), id -> "");
                 RpcChannels channels = ClusterAccess.channels(tls)) {
             MasterRpc masters = new MasterRpc(
                     files.masters(), channels, invocation.context().ticker(), MASTER_TIMEOUT);

@@ -152,6 +152,7 @@ public final class FilerCommand {
         FilerConfig config = FilerConfig.of(
                         LocalSocketFlag.apply(flags, server, ROLE), masters, directory.resolve(MetadataDirectory.STORE))
                 .with(FilerConfig.PLACEMENT, placement)
+                .with(FilerConfig.ENCRYPTION, S3Command.sharedKeys(setup))
                 .with(FilerConfig.DURABILITY, Durability.parse(process.text(DURABILITY.name())));
         return ServerSetup.read(config, flags).with(FilerConfig.DATABASE, database(setup, directory));
     }

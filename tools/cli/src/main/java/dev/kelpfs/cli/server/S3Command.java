@@ -119,6 +119,11 @@ public final class S3Command {
         }
     }
 
+    /** Returns the S3 gateway's keys, with which the filer encrypts for all other protocols. */
+    static KeySource sharedKeys(ServerSetup setup) throws StartException {
+        return encryption(setup.flags(PREFIX));
+    }
+
     /** Returns the S3 gateway's identities, which all gateways beside a filer share. */
     static Identities sharedIdentities(ServerSetup setup) {
         return identities(setup.flags(PREFIX));

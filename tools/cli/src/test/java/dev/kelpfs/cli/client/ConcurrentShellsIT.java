@@ -7,7 +7,7 @@ import dev.kelpfs.admin.files.FileRewrites;
 import dev.kelpfs.cli.client.InProcessCluster.ShellResult;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerClientOptions;
-import dev.kelpfs.filesystem.LocalFileTree;
+import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.InlinePolicies;
 import dev.kelpfs.testkit.TestDirectory;

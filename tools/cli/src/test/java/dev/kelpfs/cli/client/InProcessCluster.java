@@ -16,7 +16,7 @@ import dev.kelpfs.filer.cluster.ClusterBuilder;
 import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filer.cluster.Member;
 import dev.kelpfs.filer.cluster.ServerFactory;
-import dev.kelpfs.filesystem.LocalFiles;
+import dev.kelpfs.filesystem.local.LocalFiles;
 import dev.kelpfs.master.MasterConfig;
 import dev.kelpfs.master.repair.RepairSettings;
 import dev.kelpfs.rpc.RpcChannels;

@@ -8,7 +8,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.LockAttributes;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
-import dev.kelpfs.filesystem.LocalFileTree;
+import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.ByteArrayInputStream;
@@ -48,7 +48,7 @@ final class CellFiles {
     private final FileTree files;
 
     CellFiles(AllProtocolsCluster cluster) {
-        this.files = new LocalFileTree(cluster.servers().files());
+        this.files = new LocalFileTree(cluster.servers().files().stored());
     }
 
     /** Creates the files of all cells, in the state that the rules give them. */

@@ -54,7 +54,7 @@ enum Rule {
     boolean appliesTo(ProtocolAdapter protocol) {
         return switch (this) {
             case POLICY, BUCKET_POLICY -> protocol.hasUsers();
-            // Filers do not enforce quotas: docs/s3.md, Quotas and limits.
+            // The other protocols create a file before its data is rejected: docs/design/buckets.md, Quotas.
             case QUOTA -> protocol.name().startsWith("S3");
             // S3 clients only add versions and delete markers, so nothing is lost. LockTest covers what is rejected.
             case OBJECT_LOCK -> !protocol.name().startsWith("S3");

@@ -1,4 +1,4 @@
-package dev.kelpfs.filesystem;
+package dev.kelpfs.filesystem.local;
 
 import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.WriteSpec;
@@ -14,14 +14,24 @@ import dev.kelpfs.filerclient.ChangeSessions;
 import dev.kelpfs.filerclient.ChangeSessions.Session;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Doubt;
+import dev.kelpfs.filesystem.ChangesExpiredException;
+import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.MemoryReads;
+import dev.kelpfs.filesystem.RemoteFileTree;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
+import dev.kelpfs.filesystem.bucket.Draft;
+import dev.kelpfs.filesystem.bucket.Modifications;
+import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.LocalContent;
-import dev.kelpfs.filesystem.data.Modifications;
 import dev.kelpfs.filesystem.remote.RemoteFiles;
 import dev.kelpfs.fs.Changes;
 import dev.kelpfs.fs.Changes.Step;
+import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.namespace.DeleteOptions;
+import dev.kelpfs.namespace.EntryTree;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
+import dev.kelpfs.namespace.Parents;
 import dev.kelpfs.namespace.Precondition;
 import dev.kelpfs.namespace.RenameOptions;
 import dev.kelpfs.namespace.WriteOptions;
@@ -33,6 +43,7 @@ import dev.kelpfs.wire.kelp.ChangeId;
 import dev.kelpfs.wire.kelp.ChangeReceipt;
 import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.EntryOutcome;
+import dev.kelpfs.wire.kelp.KeyRange;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
@@ -46,9 +57,15 @@ import java.util.function.Predicate;
 public final class LocalFileTree implements FileTree {
     private final LocalFiles files;
     private final ChangeSessions sessions;
+    private final EntryTree tree;
+    private final FileWriter writer;
 
     public LocalFileTree(LocalFiles files) {
         this.files = files;
+        this.tree = files.view().isPresent() ? files.view().get() : files.namespace();
+        this.writer = files.view()
+                .map(view -> files.writer().encrypting(view::encrypts))
+                .orElse(files.writer());
         this.sessions = new ChangeSessions(Ticker.system(), files.writer().clock());
     }
 
@@ -79,27 +96,48 @@ public final class LocalFileTree implements FileTree {
 
     @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
-        if (!MemoryReads.isActive()) return files.namespace().find(path);
+        if (!MemoryReads.isActive()) return tree.find(path);
         Optional<Entry> known = MemoryReads.known(path);
-        return known.isPresent()
-                ? known
-                : Optional.of(files.namespace().findNow(path).orElseThrow(MemoryReads::wouldBlock));
+        return known.isPresent() ? known : Optional.of(tree.findNow(path).orElseThrow(MemoryReads::wouldBlock));
     }
 
     @Override
     public void list(EntryPath directory, NameRange names, Predicate<Entry> visitor) throws IOException {
         MemoryReads.requireBlockingAllowed();
-        files.namespace().list(directory, names, visitor::test);
+        tree.list(directory, names, visitor::test);
     }
 
     @Override
     public <T> T change(Collection<EntryPath> paths, Step<T> step) throws IOException {
-        return change(step, transaction -> files.namespace().change(paths, transaction));
+        return change(step, transaction -> tree.change(paths, transaction));
     }
 
     @Override
     public <T> T changeObjects(Collection<EntryPath> paths, Step<T> step) throws IOException {
+        if (files.view().isPresent()) return change(paths, step);
         return change(step, transaction -> files.namespace().changeObjects(paths, transaction));
+    }
+
+    @Override
+    public Created create(EntryPath path, Entry entry) throws IOException {
+        if (files.view().isEmpty() || path.isRoot()) return FileTree.super.create(path, entry);
+        MemoryReads.requireBlockingAllowed();
+        Entry[] existing = new Entry[1];
+        WriteOptions options = WriteOptions.DEFAULT
+                .complete()
+                .with(Parents.REQUIRED)
+                .onlyIf(current -> {
+                    existing[0] = current.orElse(null);
+                    if (current.isPresent())
+                        throw new NamespaceException(NamespaceException.Reason.ALREADY_EXISTS, path);
+                });
+        try {
+            return new Created(
+                    view().create(path, entry, options, Draft.ofCreated(entry)).entry(), true);
+        } catch (NamespaceException e) {
+            if (existing[0] != null) return new Created(ChunkIds.withText(existing[0]), false);
+            throw e.reason() == NamespaceException.Reason.IS_FILE ? FileApi.notFound(path.parent()) : failure(e);
+        }
     }
 
     private interface Transactions<T> {
@@ -207,7 +245,7 @@ public final class LocalFileTree implements FileTree {
     private void rename(EntryPath from, EntryPath to, RenameOptions options) throws IOException {
         MemoryReads.requireBlockingAllowed();
         try {
-            files.namespace().rename(from, to, options);
+            tree.rename(from, to, options);
         } catch (NamespaceException e) {
             throw failure(e);
         }
@@ -220,7 +258,7 @@ public final class LocalFileTree implements FileTree {
         if (!change.hasAppendedAt() && change.getChunksCount() == 0) return apply(path, change);
         Session session = sessions.begin();
         try {
-            Entry entry = apply(path, change.setId(session.id()));
+            Entry entry = apply(path, change.setId(session.id().toBuilder().setIsPatient(true)));
             session.release();
             return entry;
         } catch (IOException e) {
@@ -236,7 +274,7 @@ public final class LocalFileTree implements FileTree {
 
     private Entry apply(EntryPath path, EntryModification.Builder change) throws IOException {
         try {
-            Modifications modifications = new Modifications(files.namespace(), files.manifestWriter(), files.writer());
+            Modifications modifications = new Modifications(view(), files.manifestWriter(), writer);
             return ChunkIds.withText(modifications.modify(path, change.build()));
         } catch (NamespaceException e) {
             throw failure(e);
@@ -270,7 +308,7 @@ public final class LocalFileTree implements FileTree {
     @Override
     public FileChunk storeChunk(EntryPath path, byte[] content, WriteSpec spec) throws IOException {
         MemoryReads.requireBlockingAllowed();
-        return files.writer().store(path, content, spec);
+        return writer.store(path, content, spec);
     }
 
     @Override
@@ -282,13 +320,14 @@ public final class LocalFileTree implements FileTree {
             ContentCommit.Step<P, T, IOException> step)
             throws IOException {
         MemoryReads.requireBlockingAllowed();
-        return files.writer().write(path, content, spec, preparation, step);
+        requireRoom(path, spec.expectedBytes());
+        return writer.write(path, content, spec, preparation, step);
     }
 
     @Override
     public WrittenContent store(EntryPath path, InputStream content, WriteSpec spec) throws IOException {
         MemoryReads.requireBlockingAllowed();
-        return files.writer().store(path, content, spec);
+        return writer.store(path, content, spec);
     }
 
     @Override
@@ -301,6 +340,31 @@ public final class LocalFileTree implements FileTree {
         if (!RemoteFiles.isRemoteOnly(entry)) return entry;
         MemoryReads.requireBlockingAllowed();
         return files.remote().ensureLocal(path, entry);
+    }
+
+    private void requireRoom(EntryPath path, long bytes) throws IOException {
+        try {
+            if (files.view().isPresent()) view().requireRoom(path, bytes);
+        } catch (NamespaceException e) {
+            throw failure(e);
+        }
+    }
+
+    private BucketFiles view() {
+        return files.view()
+                .orElseThrow(() -> new IllegalStateException("this tree shows the entries as they are stored"));
+    }
+
+    @Override
+    public List<KeyRange> keys(Entry file, long offset, long length) throws IOException {
+        MemoryReads.requireBlockingAllowed();
+        if (files.view().isEmpty())
+            throw new IOException("the key of " + file.getName() + " is missing from its entry");
+        try {
+            return view().keys(file, offset, length);
+        } catch (NamespaceException e) {
+            throw failure(e);
+        }
     }
 
     @Override

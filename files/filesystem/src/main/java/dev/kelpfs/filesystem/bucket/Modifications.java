@@ -1,4 +1,4 @@
-package dev.kelpfs.filesystem.data;
+package dev.kelpfs.filesystem.bucket;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.ContentCommit;
@@ -10,9 +10,10 @@ import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.data.FileWriter;
+import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.fs.ModifiedEntry;
 import dev.kelpfs.namespace.Changes;
-import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.WriteOptions;
@@ -34,7 +35,7 @@ import java.util.Optional;
  *
  * <p>Source: docs/protocol/filer.md, Conditional changes.
  */
-public record Modifications(Namespace namespace, ManifestWriter manifestWriter, FileWriter files) {
+public record Modifications(BucketFiles namespace, ManifestWriter manifestWriter, FileWriter files) {
     /** Returns the response to a modification. */
     public static EntryOutcome outcome(Entry entry) {
         return EntryOutcome.newBuilder().setEntry(ChunkIds.withText(entry)).build();
@@ -60,10 +61,10 @@ public record Modifications(Namespace namespace, ManifestWriter manifestWriter, 
             throws NamespaceException, IOException {
         // Fail fast before storing any data. The check is repeated when the chunks are added to the entry.
         Entry seen = target(namespace.find(path), path, request);
-        if (ModifiedEntry.changesData(request)) namespace.requireNoVersions(path);
+
         // An upload may create the file, so its data lives as long as that of any new file at the path.
         Ttl ttl = request.hasCreated()
-                ? namespace.dataTtl(path)
+                ? namespace.stored().dataTtl(path)
                 : Ttl.covering(Math.max(0, seen.getAttributes().getTtlSec()));
         Optional<List<FileChunk>> rearranged = rearranged(path, seen, request, ttl, stored);
         List<FileChunk> added = new ArrayList<>(request.getChunksList());
@@ -86,7 +87,8 @@ public record Modifications(Namespace namespace, ManifestWriter manifestWriter, 
                             }
                             throw new NamespaceException(Reason.BUSY, path + " was replaced concurrently; try again");
                         },
-                        options(request)));
+                        options(request),
+                        new Draft(request.getDraft(), request.getStaysOpen())));
         manifestWriter.written(path, written.entry());
         if (request.getDurable() && written.event().isEmpty())
             return namespace.change(List.of(path), changes -> syncUnchanged(changes, path));

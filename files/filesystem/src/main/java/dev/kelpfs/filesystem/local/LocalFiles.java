@@ -1,9 +1,10 @@
-package dev.kelpfs.filesystem;
+package dev.kelpfs.filesystem.local;
 
 import dev.kelpfs.chunks.ChunkReader;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.FileWriter;
 import dev.kelpfs.filesystem.data.LocalVolumes;
 import dev.kelpfs.filesystem.data.ManifestWriter;
@@ -36,6 +37,7 @@ import java.util.function.Supplier;
  * @param buckets the directory that holds the buckets
  * @param masters the cluster's masters
  * @param readiness supplies the reason that file data cannot be served, or empty if the filer is ready
+ * @param view applies the rules of the buckets; empty to see the entries as they are stored
  */
 public record LocalFiles(
         Namespace namespace,
@@ -48,7 +50,8 @@ public record LocalFiles(
         ManifestWriter manifestWriter,
         EntryPath buckets,
         List<ServerAddress> masters,
-        Supplier<Optional<String>> readiness) {
+        Supplier<Optional<String>> readiness,
+        Optional<BucketFiles> view) {
     /** Returns a view of the same files that encrypts all new data. */
     public LocalFiles withEncryption() {
         return new LocalFiles(
@@ -62,7 +65,30 @@ public record LocalFiles(
                 manifestWriter,
                 buckets,
                 masters,
-                readiness);
+                readiness,
+                view);
+    }
+
+    /** Returns the same files as they are stored, without the rules of their buckets. This is for S3 gateways. */
+    public LocalFiles stored() {
+        return withView(Optional.empty());
+    }
+
+    /** Returns the same files with another view. */
+    public LocalFiles withView(Optional<BucketFiles> other) {
+        return new LocalFiles(
+                namespace,
+                log,
+                reader,
+                local,
+                peers,
+                remote,
+                writer,
+                manifestWriter,
+                buckets,
+                masters,
+                readiness,
+                other);
     }
 
     /** Returns whether the calling thread may read without {@link #whenCurrent}. Never blocks. */

@@ -1,0 +1,36 @@
+package dev.kelpfs.entry;
+
+import com.google.protobuf.ByteString;
+import dev.kelpfs.wire.filer.Entry;
+
+/**
+ * The extended attributes with which the filer tracks writes through the file protocols, in buckets that have rules. Stateless.
+ *
+ * <p>Source: docs/design/buckets.md, Drafts.
+ */
+public final class WriteAttributes {
+    /** A random id that changes whenever the content is written, even with the same size and time. */
+    public static final String ID = "Kelp-Write-Id";
+    /** Marks content whose writer has not closed the file yet. Only that writer is shown it, and sends the value to continue. */
+    public static final String DRAFT = "Kelp-Write-Draft";
+    /** The encryption that a draft gets once it is finished, as an {@code EncryptionConfiguration}. */
+    public static final String ENCRYPTION = "Kelp-Write-Encryption";
+    /** Shown, but never stored, on a file whose data remains as a version after the file is deleted or replaced. */
+    public static final String RETAINED = "Kelp-Write-Retained";
+
+    private WriteAttributes() {}
+
+    public static boolean isDraft(Entry file) {
+        return file.containsExtended(DRAFT);
+    }
+
+    /** Returns whether the data of a file that a transaction has found outlives the file, so that no client may delete it. */
+    public static boolean isRetained(Entry file) {
+        return file.containsExtended(RETAINED);
+    }
+
+    /** Returns the value with which a writer continues its draft; empty if there is none. */
+    public static ByteString draftOf(Entry written) {
+        return written.getExtendedOrDefault(DRAFT, ByteString.EMPTY);
+    }
+}
