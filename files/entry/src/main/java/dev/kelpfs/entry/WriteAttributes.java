@@ -15,6 +15,8 @@ public final class WriteAttributes {
     public static final String DRAFT = "Kelp-Write-Draft";
     /** The encryption that a draft gets once it is finished, as an {@code EncryptionConfiguration}. */
     public static final String ENCRYPTION = "Kelp-Write-Encryption";
+    /** When a null version was written, in nanoseconds since the epoch, if its modification time does not say. */
+    public static final String TIME = "Kelp-Write-Time";
     /** Shown, but never stored, on a file whose data remains as a version after the file is deleted or replaced. */
     public static final String RETAINED = "Kelp-Write-Retained";
 

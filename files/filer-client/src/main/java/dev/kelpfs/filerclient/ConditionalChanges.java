@@ -75,7 +75,7 @@ public final class ConditionalChanges {
         };
         return request.getId().getSession().isEmpty()
                 ? change(operation, attempt)
-                : calls.change(operation, request.getId(), attempt);
+                : patiently(attempt, each -> calls.change(operation, request.getId(), each));
     }
 
     /** Returns the outcome of the change with an id, or empty if it was not committed and never will be. */
@@ -87,13 +87,22 @@ public final class ConditionalChanges {
     }
 
     private EntryOutcome change(String operation, FilerCalls.Change<EntryOutcome> change) throws FilerException {
-        EntryOutcome first = calls.change(operation, List.of(), WithoutIds.FAIL, change, outcome -> outcome);
+        return patiently(change, each -> calls.change(operation, List.of(), WithoutIds.FAIL, each, outcome -> outcome));
+    }
+
+    private interface Sender {
+        EntryOutcome send(FilerCalls.Change<EntryOutcome> change) throws FilerException;
+    }
+
+    /** Sends a change, and once more with a long deadline if the filer asks for that. */
+    private static EntryOutcome patiently(FilerCalls.Change<EntryOutcome> change, Sender sender) throws FilerException {
+        EntryOutcome first = sender.send(change);
         if (!first.getNeedsTime()) return first;
         FilerCalls.Change<EntryOutcome> patient = (filer, address, id) -> change.send(
                 filer.withDeadlineAfter(MAX_COPY_MINUTES, TimeUnit.MINUTES),
                 address,
                 id.toBuilder().setIsPatient(true).build());
-        return calls.change(operation, List.of(), WithoutIds.FAIL, patient, outcome -> outcome);
+        return sender.send(patient);
     }
 
     /**

@@ -328,6 +328,7 @@ public final class FilerServer {
                 stored.writer(),
                 stored.reader(),
                 manifests,
+                stored.manifestWriter(),
                 new ObjectKeys(tree, source, kms, environment.clock(), new SecureRandom()),
                 new BucketUsage(tree),
                 environment.clock(),

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
-import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
@@ -32,6 +31,7 @@ import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.fs.WholeFiles;
 import dev.kelpfs.serving.Server;
+import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
@@ -71,7 +71,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rules of buckets as the file API enforces them, in the filer's process and over the network. */
+/** The rules of buckets as the file API enforces them, in one filer's process and over the network on another. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BucketFilesIT {
     private static final int CHUNK_BYTES = 64 << 10;
@@ -97,13 +97,17 @@ class BucketFilesIT {
     }
 
     @BeforeAll
-    void start() throws IOException {
+    void start() throws Exception {
         directory = TestDirectory.create("bucket-files");
         cluster = FilerCluster.start(directory);
-        Server filer = cluster.filer("names", config -> config.with(FilerConfig.DURABILITY, Durability.RELAXED));
+        Server filer = cluster.filer("first", config -> config.with(FilerConfig.GROUP, "both"));
+        cluster.filer("second", config -> config.with(FilerConfig.GROUP, "both"));
         stored = new LocalFileTree(cluster.files().stored());
         local = new LocalFileTree(cluster.files());
         remote = RemoteFileTree.connect(FilerClientOptions.of(filer.address()), id -> "");
+        EntryPath marker = EntryPath.parse("/joined");
+        remote.create(marker, folder());
+        Await.until("the second filer has joined", Await.MAX_TIMEOUT, () -> exists(marker));
     }
 
     @AfterAll
@@ -111,6 +115,14 @@ class BucketFilesIT {
         remote.close();
         cluster.close();
         directory.close();
+    }
+
+    private boolean exists(EntryPath path) {
+        try {
+            return local.find(path).isPresent();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private FileTree files(Side side) {
@@ -424,7 +436,7 @@ class BucketFilesIT {
             for (String letter : List.of("a", "b", "c", "d")) {
                 writers.add(threads.submit(() -> {
                     for (int i = 0; i < 5; i++) {
-                        OpenFile file = open(remote, path);
+                        OpenFile file = open(letter.compareTo("c") < 0 ? local : remote, path);
                         file.append(buffer(letter));
                         file.finish(path);
                     }

@@ -73,8 +73,9 @@ public final class NamespaceException extends Exception implements Rejection {
     }
 
     /** Creates the exception for a change that takes longer than its client waits, because it copies much data. */
-    public static NamespaceException slow(long bytes) {
-        NamespaceException slow = new NamespaceException(Reason.BUSY, "the change must copy " + bytes + " bytes first");
+    public static NamespaceException slow() {
+        NamespaceException slow =
+                new NamespaceException(Reason.BUSY, "the change must copy data for longer than its client waits");
         slow.needsTime = true;
         return slow;
     }

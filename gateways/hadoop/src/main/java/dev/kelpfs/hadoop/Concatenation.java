@@ -1,6 +1,7 @@
 package dev.kelpfs.hadoop;
 
 import dev.kelpfs.chunks.EntryContent;
+import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.fs.ModifiedEntry;
@@ -70,7 +71,7 @@ final class Concatenation {
     private void commit(Set<EntryPath> paths) throws IOException {
         filer.change(paths, changes -> {
             Entry targetFile = closed(Filer.existing(changes.find(target), target), target);
-            Entry.Builder extended = targetFile.toBuilder();
+            Entry.Builder extended = ContentAttributes.remove(targetFile.toBuilder());
             long end = EntryContent.size(targetFile);
             for (Part part : parts) {
                 Entry now = closed(Filer.existing(changes.find(part.path), part.path), part.path);

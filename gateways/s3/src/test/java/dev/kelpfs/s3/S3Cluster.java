@@ -5,10 +5,12 @@ import static dev.kelpfs.filer.cluster.ClusterBuilder.LOOPBACK;
 import static java.util.function.UnaryOperator.identity;
 
 import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.filer.FilerConfig;
 import dev.kelpfs.filer.cluster.Cluster;
 import dev.kelpfs.filer.cluster.ClusterBuilder;
 import dev.kelpfs.filer.cluster.ClusterRuntime;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.encryption.KeySource;
 import dev.kelpfs.filesystem.local.LocalFileTree;
 import dev.kelpfs.identity.Identities;
 import dev.kelpfs.master.MasterConfig;
@@ -31,14 +33,18 @@ final class S3Cluster implements AutoCloseable {
     private final S3Server gateway;
     private final ReceivedEvents events = new ReceivedEvents("test");
 
-    private S3Cluster(TestDirectory directory, Identities identities, UnaryOperator<S3Config> options)
+    private S3Cluster(
+            TestDirectory directory,
+            Identities identities,
+            UnaryOperator<S3Config> options,
+            UnaryOperator<FilerConfig> filer)
             throws IOException {
         cluster = new ClusterBuilder(runtime::environment)
                 .add(ClusterBuilder.master(
                         directory.resolve("master"), config -> config.with(MasterConfig.GROWTH, ONE_VOLUME)))
                 .add(ClusterBuilder.volumeServer(
                         Files.createDirectory(directory.resolve("data")), config -> config.withMaxVolumes(5000)))
-                .add(ClusterBuilder.filer(directory.resolve("filer"), identity()))
+                .add(ClusterBuilder.filer(directory.resolve("filer"), filer))
                 .start();
         files = new LocalFileTree(cluster.files().stored());
         S3Config config = options.apply(new S3Config(LOOPBACK, identities).with(S3Config.EVENTS, events));
@@ -52,7 +58,16 @@ final class S3Cluster implements AutoCloseable {
 
     static S3Cluster start(TestDirectory directory, Identities identities, UnaryOperator<S3Config> options)
             throws IOException {
-        return new S3Cluster(directory, identities, options);
+        return new S3Cluster(directory, identities, options, identity());
+    }
+
+    /** Starts a cluster whose filer and gateway have the same keys. */
+    static S3Cluster start(TestDirectory directory, Identities identities, KeySource keys) throws IOException {
+        return new S3Cluster(
+                directory,
+                identities,
+                config -> config.with(S3Config.ENCRYPTION, keys),
+                config -> config.with(FilerConfig.ENCRYPTION, keys));
     }
 
     /** Starts another gateway that connects to the filer over the network, as {@code weed s3} does. */
@@ -80,6 +95,11 @@ final class S3Cluster implements AutoCloseable {
     /** Returns the gateway's view of the filer. */
     FileTree files() {
         return files;
+    }
+
+    /** Returns the files as all other protocols see them. */
+    FileTree view() {
+        return new LocalFileTree(cluster.files());
     }
 
     URI url() {

@@ -190,6 +190,17 @@ class ModificationsTest {
     private static BucketFiles view(Namespace namespace, ChangeLog log) {
         BucketPaths buckets = new BucketPaths(EntryPath.parse("/buckets"));
         return new BucketFiles(new BucketFiles.Parts(
-                namespace, log, buckets, null, null, null, null, null, null, InstantSource.system(), new Random(1)));
+                namespace,
+                log,
+                buckets,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                InstantSource.system(),
+                new Random(1)));
     }
 }

@@ -59,6 +59,7 @@ final class BucketChanges implements Changes {
     private final Map<EntryPath, FileChange> pending = new LinkedHashMap<>();
     private final Map<Optional<String>, BucketRules> rules = new HashMap<>(2);
     private final List<BucketUsage.Reservation> reservations = new ArrayList<>(0);
+    private final Map<EntryPath, Entry> largeVersions = new HashMap<>(0);
     private Origin origin = Origin.LOCAL;
 
     /**
@@ -283,14 +284,14 @@ final class BucketChanges implements Changes {
         }
         for (FileChange change : pending.values()) change.deleteOld(stored);
         for (FileChange change : pending.values()) change.apply(stored, copies, now, parts.random());
+        for (FileChange change : pending.values()) change.addLargeVersion(largeVersions);
         pending.clear();
     }
 
     private void prepareCopies() throws NamespaceException, IOException {
         boolean isHurried =
                 origin.client().filter(client -> !client.id().getIsPatient()).isPresent();
-        if (isHurried && copies.orderedBytes() > BucketFiles.MAX_HURRIED_BYTES)
-            throw NamespaceException.slow(copies.orderedBytes());
+        if (isHurried && copies.orderedBytes() > BucketFiles.MAX_HURRIED_BYTES) throw NamespaceException.slow();
         if (mayAbort) throw new Unprepared(List.of());
         copies.makeOrdered();
     }
@@ -308,6 +309,11 @@ final class BucketChanges implements Changes {
         for (Map.Entry<BucketRules, Long> each : growth.entrySet())
             reservations.add(parts.usage()
                     .require(each.getKey().bucket(), each.getKey().settings().getQuota(), each.getValue()));
+    }
+
+    /** Returns the new versions that need manifests, by their stored paths, which callers do not know. */
+    Map<EntryPath, Entry> largeVersions() {
+        return largeVersions;
     }
 
     /** Frees the reserved space, once the attempt has been committed or abandoned. */

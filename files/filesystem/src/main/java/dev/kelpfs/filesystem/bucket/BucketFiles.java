@@ -13,6 +13,7 @@ import dev.kelpfs.filesystem.EntryLookup;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.RangeSource;
 import dev.kelpfs.filesystem.data.FileWriter;
+import dev.kelpfs.filesystem.data.ManifestWriter;
 import dev.kelpfs.filesystem.encryption.ObjectKeys;
 import dev.kelpfs.filesystem.object.ObjectException;
 import dev.kelpfs.filesystem.object.ObjectVersions;
@@ -73,6 +74,7 @@ public final class BucketFiles implements EntryTree {
             FileWriter writer,
             ChunkReader reader,
             ChunkManifests manifests,
+            ManifestWriter manifestWriter,
             ObjectKeys keys,
             BucketUsage usage,
             InstantSource clock,
@@ -340,7 +342,7 @@ public final class BucketFiles implements EntryTree {
             throws NamespaceException, IOException {
         List<BucketChanges> attempts = new ArrayList<>(1);
         try {
-            return namespace.change(paths, stored -> {
+            T outcome = namespace.change(paths, stored -> {
                 attempts.forEach(BucketChanges::end);
                 copies.restart();
                 BucketChanges changes = new BucketChanges(this, stored, copies, mayAbort);
@@ -353,6 +355,8 @@ public final class BucketFiles implements EntryTree {
                     throw e.rejection;
                 }
             });
+            attempts.getLast().largeVersions().forEach(parts.manifestWriter::written);
+            return outcome;
         } finally {
             attempts.forEach(BucketChanges::end);
         }
@@ -371,7 +375,12 @@ public final class BucketFiles implements EntryTree {
 
     /** Returns whether data for a path must be encrypted before it leaves its writer. */
     public boolean encrypts(EntryPath path) throws IOException {
-        return rules(path).encrypts();
+        return knownRules(path).encrypts();
+    }
+
+    /** Returns the rules without asking the group's leader, for writers that have just read the path, and whose commit checks them again. */
+    private BucketRules knownRules(EntryPath path) throws IOException {
+        return parts.buckets.of(path).isEmpty() ? BucketRules.NONE : parts.log.assumingCurrent(() -> rules(path));
     }
 
     /**
@@ -380,7 +389,7 @@ public final class BucketFiles implements EntryTree {
      * @param bytes the file's size, or a negative number if it is unknown
      */
     public void requireRoom(EntryPath path, long bytes) throws NamespaceException, IOException {
-        BucketRules rules = rules(path);
+        BucketRules rules = knownRules(path);
         rules.requireWritable(path);
         if (rules.settings().getQuota() <= 0 || bytes <= 0) return;
         long replaced = find(path).map(BucketUsage::size).orElse(0L);

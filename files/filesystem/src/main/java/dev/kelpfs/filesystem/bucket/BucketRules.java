@@ -1,5 +1,6 @@
 package dev.kelpfs.filesystem.bucket;
 
+import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.filesystem.encryption.EncryptionAttributes;
@@ -9,7 +10,6 @@ import dev.kelpfs.filesystem.object.Versioning;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.SSEType;
 
 /**
  * The rules that apply below one bucket. Immutable.
@@ -43,7 +43,7 @@ record BucketRules(EntryPath bucket, Entry settings) {
     /** Returns whether an entry needs the rules even where there are none, because of how it was written. */
     static boolean governs(Entry entry) {
         return WriteAttributes.isDraft(entry)
-                || (entry.getChunksCount() > 0 && entry.getChunks(0).getSseType() != SSEType.NONE)
+                || EntryContent.isEncryptedByGateway(entry)
                 || entry.containsExtended(EncryptionAttributes.SERVER_KEY)
                 || entry.containsExtended(EncryptionAttributes.KEY_NAME);
     }

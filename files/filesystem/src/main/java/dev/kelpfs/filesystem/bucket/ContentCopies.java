@@ -37,6 +37,10 @@ final class ContentCopies {
     /** Holes up to this size are filled with zeros, rather than splitting a chunk. */
     private static final long MAX_FILLED_HOLE_BYTES = 64 << 10;
 
+    private static final long MIN_COST_BYTES = 1 << 20;
+    /** Keeps the sum from overflowing. */
+    private static final long MAX_COST_BYTES = 1L << 48;
+
     /**
      * What to copy.
      *
@@ -91,8 +95,11 @@ final class ContentCopies {
         return !ordered.isEmpty();
     }
 
+    /** Returns the work that is ordered, in bytes. A small file takes as long as its round trips. */
     long orderedBytes() {
-        return ordered.keySet().stream().mapToLong(Order::bytes).sum();
+        return ordered.keySet().stream()
+                .mapToLong(order -> Math.clamp(order.bytes(), MIN_COST_BYTES, MAX_COST_BYTES))
+                .sum();
     }
 
     /** Returns a copy that has been made, for the transaction to store. */

@@ -1,6 +1,7 @@
 package dev.kelpfs.filesystem.bucket;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.ContentAttributes;
 import dev.kelpfs.entry.EntryMode;
@@ -31,6 +32,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -57,6 +59,7 @@ final class FileChange {
     private Optional<ContentCopies.Order> copy = Optional.empty();
     private List<FileChunk> ownChunks = List.of();
     private ByteString draftId = ByteString.EMPTY;
+    private int chunkCount;
 
     private enum Plan {
         DELETE,
@@ -158,9 +161,24 @@ final class FileChange {
         if (deletion.isEmpty()
                 && !finishes
                 && old().filter(before -> FoundFiles.isSameContent(before, file))
-                        .isPresent()) plan = Plan.ATTRIBUTES;
-        else if (!rules.isVersioned() && found.isElsewhere(path, file)) plan = Plan.MOVE;
+                        .isPresent()) {
+            plan = Plan.ATTRIBUTES;
+            return;
+        }
+        Optional<EntryPath> source = rules.isVersioned() ? Optional.empty() : found.otherPath(path, file);
+        if (source.isPresent()) planMove(file, source.get());
         else planContent(file, found, copies, now);
+    }
+
+    private void planMove(Entry file, EntryPath source) throws IOException {
+        plan = Plan.MOVE;
+        // The view has hidden that the file is a draft, which its writer must still be able to finish.
+        view.entries()
+                .find(source)
+                .filter(WriteAttributes::isDraft)
+                .ifPresent(open -> sent = Optional.of(file.toBuilder()
+                        .putExtended(WriteAttributes.DRAFT, WriteAttributes.draftOf(open))
+                        .build()));
     }
 
     private void requireNoNewLink(Entry file) throws NamespaceException {
@@ -249,6 +267,13 @@ final class FileChange {
         }
     }
 
+    /** Adds the new version if it has so many chunks that they belong in manifests. */
+    void addLargeVersion(Map<EntryPath, Entry> versions) throws IOException {
+        if (!rules.isVersioned() || chunkCount < ChunkManifests.CHUNKS_PER_MANIFEST) return;
+        EntryPath stored = ObjectVersions.path(location, view.latest(location).orElseThrow());
+        view.entries().find(stored).ifPresent(version -> versions.put(stored, version));
+    }
+
     private void deleteVersioned(StoredEntries stored, Instant now) throws IOException {
         if (dropsDraft(now)) {
             view.versions().remove(stored, location, old.orElseThrow());
@@ -270,6 +295,7 @@ final class FileChange {
             return;
         }
         changed.getAttributesBuilder().setTtlSec(before.getAttributes().getTtlSec());
+        if (version.isPlain()) StoredObject.keepOrder(changed, version.versionNanos());
         if (file.getAttributes().getMtime() != version.modifiedSeconds())
             view.versions().updateSummary(stored, location, version, changed.build());
         ObjectVersions.replace(stored, location, version, changed.build());
@@ -311,6 +337,7 @@ final class FileChange {
     }
 
     private void putContent(StoredEntries stored, Entry file, Instant now) throws IOException {
+        chunkCount = file.getChunksCount();
         if (copy.isPresent()) stored.changes().deleteData(ownChunks, file);
         if (!rules.isVersioned()) {
             stored.put(path, file);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileEvents {
     private final BucketFiles files;
-    /** The last state that was sent, because one change of a file yields events for several versions. */
+    /** The last state that was sent, because a new version follows the event for the one that it supersedes. */
     private Map.@Nullable Entry<EntryPath, Optional<Entry>> last;
 
     FileEvents(BucketFiles files) {
@@ -56,7 +56,7 @@ public final class FileEvents {
         boolean existed = change.hasOldEntry()
                 && !new StoredObject("", entry).isDeleteMarker()
                 && !DeletedDirectory.isDeleted(entry);
-        if (Map.entry(file, now).equals(last) || (!existed && now.isEmpty())) return Optional.empty();
+        if (!existed && (now.isEmpty() || Map.entry(file, now).equals(last))) return Optional.empty();
         last = Map.entry(file, now);
         SubscribeMetadataResponse translated = of(file, existed ? Optional.of(entry) : Optional.empty(), now);
         return Optional.of(translated.toBuilder().setTsNs(event.getTsNs()).build());

@@ -84,13 +84,15 @@ final class FoundFiles {
         return holders(chunk).stream().findFirst().map(files::get);
     }
 
-    /** Returns whether a file's content is that of a file at another path. */
-    boolean isElsewhere(EntryPath path, Entry file) {
+    /** Returns the path that a file is moved or linked from, if any. */
+    Optional<EntryPath> otherPath(EntryPath path, Entry file) {
         return files.entrySet().stream()
-                .anyMatch(other -> !other.getKey().equals(path)
+                .filter(other -> !other.getKey().equals(path)
                         && other.getValue().getAttributes().getInode()
                                 == file.getAttributes().getInode()
-                        && isSameContent(other.getValue(), file));
+                        && isSameContent(other.getValue(), file))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     boolean hasTtl(int seconds) {

@@ -6,6 +6,7 @@ import dev.kelpfs.chunks.WritePlan;
 import dev.kelpfs.core.Ttl;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.NamespaceException;
 import dev.kelpfs.namespace.NamespaceException.Reason;
@@ -51,6 +52,8 @@ public final class ManifestWriter {
      */
     public void written(EntryPath path, Entry entry) {
         if (entry.getChunksCount() < ChunkManifests.CHUNKS_PER_MANIFEST) return;
+        // The view has already passed this version with its stored path.
+        if (WriteAttributes.isRetained(entry)) return;
         try {
             WritePlan.Format defaults = WritePlan.Format.DEFAULT;
             List<FileChunk> folded = ChunkManifests.groupIntoManifests(

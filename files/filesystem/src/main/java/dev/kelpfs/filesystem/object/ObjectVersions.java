@@ -247,6 +247,7 @@ public final class ObjectVersions {
             version.getAttributesBuilder()
                     .setMtime(nanos / EpochNanos.PER_SECOND)
                     .setMtimeNs((int) (nanos % EpochNanos.PER_SECOND));
+        if (id.equals(VersionId.NULL)) StoredObject.keepOrder(version, nanos);
         return version.build();
     }
 

@@ -3,11 +3,13 @@ package dev.kelpfs.filesystem.object;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** An object or one of its versions, together with its filer entry. Immutable. */
 public record StoredObject(String key, Entry entry) {
@@ -17,6 +19,17 @@ public record StoredObject(String key, Entry entry) {
     public static final String OWNER = "Seaweed-X-Amz-Owner";
     /** The attribute that holds the storage class, unless it is the default. */
     public static final String STORAGE_CLASS = "X-Amz-Storage-Class";
+
+    private static final Pattern NANOS = Pattern.compile("[0-9]{1,18}|[1-8][0-9]{18}");
+
+    /** Keeps a null version's place among the versions, which its modification time determines unless a client sets it. */
+    public static void keepOrder(Entry.Builder version, long writtenNanos) {
+        if (EpochNanos.of(
+                        version.getAttributes().getMtime(),
+                        version.getAttributes().getMtimeNs())
+                != writtenNanos)
+            version.putExtended(WriteAttributes.TIME, ByteString.copyFromUtf8(Long.toString(writtenNanos)));
+    }
 
     /** Wraps an entry from the versions directory, whose name contains the version ID. */
     static StoredObject ofVersion(String key, Entry file) {
@@ -53,6 +66,8 @@ public record StoredObject(String key, Entry entry) {
 
     /** Returns when the version was written, in nanoseconds since the epoch. This determines the order of versions. */
     public long versionNanos() {
+        String written = text(WriteAttributes.TIME);
+        if (NANOS.matcher(written).matches()) return Long.parseLong(written);
         return VersionId.nanos(versionId())
                 .orElse(EpochNanos.of(
                         entry.getAttributes().getMtime(), entry.getAttributes().getMtimeNs()));
@@ -101,7 +116,7 @@ public record StoredObject(String key, Entry entry) {
     /** Returns when the next version was written, or empty if unknown. */
     public Optional<Instant> noncurrentSince() {
         String nanos = text(VersionFolder.NONCURRENT_SINCE);
-        if (!nanos.matches("[0-9]{1,18}|[1-8][0-9]{18}")) return Optional.empty();
+        if (!NANOS.matcher(nanos).matches()) return Optional.empty();
         return Optional.of(Instant.EPOCH.plusNanos(Long.parseLong(nanos)));
     }
 

@@ -1,0 +1,273 @@
+package dev.kelpfs.s3;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.google.protobuf.ByteString;
+import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.core.Md5;
+import dev.kelpfs.core.config.Configuration;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.filesystem.bucket.BucketFiles;
+import dev.kelpfs.filesystem.encryption.KeySource;
+import dev.kelpfs.filesystem.kms.KmsSettings;
+import dev.kelpfs.fs.BlockPool;
+import dev.kelpfs.fs.EncryptedContentException;
+import dev.kelpfs.fs.OpenFile;
+import dev.kelpfs.fs.WholeFiles;
+import dev.kelpfs.s3.event.ObjectChanges;
+import dev.kelpfs.testkit.TestDirectories;
+import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.testkit.kms.TransitServer;
+import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FuseAttributes;
+import dev.kelpfs.wire.kelp.EntryModification;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.CompletedPart;
+import software.amazon.awssdk.services.s3.model.HeadObjectResponse;
+import software.amazon.awssdk.services.s3.model.ObjectVersion;
+
+/** Objects that S3 clients and the file API both read and write. */
+@ExtendWith(TestDirectories.class)
+class FileApiObjectsIT {
+    private static TransitServer service;
+    private static S3Cluster cluster;
+    private static S3Client s3;
+    private static FileTree files;
+
+    @BeforeAll
+    static void start(TestDirectory directory) throws Exception {
+        service = new TransitServer("invoices");
+        KeySource keys = KeySource.FILER.withService(
+                KmsSettings.of(Configuration.of(service.settings()), file -> Optional.empty()));
+        cluster = S3Cluster.start(directory, EncryptionIT.ANNA, keys);
+        s3 = EncryptionIT.client(cluster.gateway(), 1);
+        files = cluster.view();
+        s3.createBucket(request -> request.bucket("plain"));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        s3.close();
+        cluster.close();
+        service.close();
+    }
+
+    private static EntryPath path(String name) {
+        return EntryPath.parse("/buckets/" + name);
+    }
+
+    private static OpenFile open(EntryPath path) throws IOException {
+        Entry entry = files.create(path, blank().build()).entry();
+        WriteSpec data = WriteSpec.of(WriteSpec.NOT_COMPRESSED, -1).withChunksOf(1 << 20);
+        return new OpenFile(
+                files,
+                new OpenFile.Settings(data, 2, Runnable::run, InstantSource.system()),
+                () -> path,
+                files.readable(path, entry),
+                BlockPool.forOneFile());
+    }
+
+    private static Entry.Builder blank() {
+        return Entry.newBuilder()
+                .setAttributes(FuseAttributes.newBuilder().setFileMode(0644).setMtime(1_600_000_000));
+    }
+
+    private static void put(EntryPath path, String content) throws IOException {
+        WholeFiles.write(
+                files, path, new ByteArrayInputStream(content.getBytes(UTF_8)), WriteSpec.of("", -1), _ -> blank());
+    }
+
+    private static ByteBuffer buffer(String text) {
+        return ByteBuffer.wrap(text.getBytes(UTF_8));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"AES256", "aws:kms"})
+    void aMultipartObjectKeepsItsEncryptionWhenItIsChanged(String method) throws IOException {
+        String key = "parts-" + method;
+        String keyName = method.equals("AES256") ? null : "alias/invoices";
+        // The second part does not start at a cipher block.
+        int split = (5 << 20) + 7;
+        byte[] content = new byte[split + 100];
+        new Random(1).nextBytes(content);
+        String upload = s3.createMultipartUpload(request -> request.bucket("plain")
+                        .key(key)
+                        .serverSideEncryption(method)
+                        .ssekmsKeyId(keyName))
+                .uploadId();
+        List<CompletedPart> parts = new ArrayList<>();
+        for (byte[] part : List.of(Arrays.copyOf(content, split), Arrays.copyOfRange(content, split, content.length))) {
+            int number = parts.size() + 1;
+            String etag = s3.uploadPart(
+                            request -> request.bucket("plain")
+                                    .key(key)
+                                    .uploadId(upload)
+                                    .partNumber(number),
+                            RequestBody.fromBytes(part))
+                    .eTag();
+            parts.add(CompletedPart.builder().partNumber(number).eTag(etag).build());
+        }
+        s3.completeMultipartUpload(
+                request -> request.bucket("plain").key(key).uploadId(upload).multipartUpload(all -> all.parts(parts)));
+        EntryPath path = path("plain/" + key);
+
+        assertThat(files.open(files.find(path).orElseThrow(), split - 9, 50))
+                .hasBinaryContent(Arrays.copyOfRange(content, split - 9, split + 41));
+        OpenFile file = open(path);
+        file.resize(split + 50);
+        file.commit(path, true);
+        file.write(split + 53, buffer("!"));
+        file.finish(path);
+
+        byte[] expected = Arrays.copyOf(Arrays.copyOf(content, split + 50), split + 54);
+        expected[split + 53] = '!';
+        assertThat(Arrays.mismatch(
+                        s3.getObjectAsBytes(request -> request.bucket("plain").key(key))
+                                .asByteArray(),
+                        expected))
+                .isNegative();
+        HeadObjectResponse head =
+                s3.headObject(request -> request.bucket("plain").key(key));
+        assertThat(head.serverSideEncryptionAsString()).isEqualTo(method);
+        assertThat(head.ssekmsKeyId()).isEqualTo(keyName);
+        assertThat(head.eTag()).contains(HexFormat.of().formatHex(Md5.of(expected)));
+    }
+
+    @Test
+    void newContentInheritsNothingFromTheOld() throws IOException {
+        s3.putObject(
+                request -> request.bucket("plain")
+                        .key("old")
+                        .serverSideEncryption("AES256")
+                        .contentEncoding("gzip")
+                        .metadata(Map.of("md5chksum", "x")),
+                RequestBody.fromString("first"));
+        OpenFile file = open(path("plain/old"));
+        file.resize(0);
+        file.write(0, buffer("other"));
+        file.finish(path("plain/old"));
+
+        assertThat(s3.getObjectAsBytes(request -> request.bucket("plain").key("old"))
+                        .asUtf8String())
+                .isEqualTo("other");
+        HeadObjectResponse head =
+                s3.headObject(request -> request.bucket("plain").key("old"));
+        assertThat(head.serverSideEncryption()).isNull();
+        assertThat(head.contentEncoding()).isNull();
+        assertThat(head.metadata()).isEmpty();
+    }
+
+    @Test
+    void anObjectWithACustomersKeyCanOnlyBeReplaced() throws IOException {
+        byte[] key = new byte[32];
+        s3.putObject(
+                request -> request.bucket("plain")
+                        .key("own")
+                        .sseCustomerAlgorithm("AES256")
+                        .sseCustomerKey(Base64.getEncoder().encodeToString(key))
+                        .sseCustomerKeyMD5(Base64.getEncoder().encodeToString(Md5.of(key))),
+                RequestBody.fromString("secret"));
+        EntryPath path = path("plain/own");
+        Entry before = files.find(path).orElseThrow();
+
+        assertThatExceptionOfType(EncryptedContentException.class).isThrownBy(() -> files.readable(path, before));
+        assertThatExceptionOfType(FilerException.class)
+                .isThrownBy(() -> files.open(before, 0, 6))
+                .returns(FilerException.Reason.NOT_PERMITTED, FilerException::reason);
+        assertThatExceptionOfType(FilerException.class)
+                .isThrownBy(
+                        () -> files.modify(path, EntryModification.newBuilder().setCutTo(2)))
+                .returns(FilerException.Reason.NOT_PERMITTED, FilerException::reason);
+        assertThat(files.find(path)).contains(before);
+        put(path, "public");
+        assertThat(s3.getObjectAsBytes(request -> request.bucket("plain").key("own"))
+                        .asUtf8String())
+                .isEqualTo("public");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"off", "Enabled", "Suspended"})
+    void everyCompletedWriteYieldsOneEvent(String versioning) throws IOException {
+        String bucket = "events-" + versioning.toLowerCase(Locale.ROOT);
+        s3.createBucket(request -> request.bucket(bucket));
+        if (!versioning.equals("off"))
+            s3.putBucketVersioning(
+                    request -> request.bucket(bucket).versioningConfiguration(state -> state.status(versioning)));
+        cluster.files().change(List.of(path(bucket)), changes -> {
+            changes.put(
+                    path(bucket),
+                    changes.require(path(bucket)).toBuilder()
+                            .putExtended(
+                                    BucketFiles.NOTIFICATIONS, ByteString.copyFromUtf8("<NotificationConfiguration/>"))
+                            .build());
+            return true;
+        });
+        EntryPath path = path(bucket + "/f");
+        long start = files.latestChange();
+
+        OpenFile file = open(path);
+        file.append(buffer("12"));
+        file.commit(path, true);
+        file.append(buffer("345"));
+        file.finish(path);
+        put(path, "abc");
+        put(path, "abc");
+        files.modify(path, EntryModification.newBuilder().setModifiedNs(1).setFileMode(0600));
+        files.delete(path);
+
+        List<String> events = new ArrayList<>();
+        ObjectChanges changes = new ObjectChanges(files.buckets());
+        files.readChanges(
+                start,
+                files.latestChange(),
+                change -> changes.of(change)
+                        .forEach(event ->
+                                events.add(event.type() + " " + event.object().bytes())));
+        assertThat(events)
+                .containsExactly(
+                        "PUT 5", "PUT 3", "PUT 3", versioning.equals("off") ? "DELETION 3" : "DELETE_MARKER 0");
+    }
+
+    @Test
+    void aNullVersionKeepsItsPlaceWhateverItsModificationTime() throws IOException {
+        s3.createBucket(request -> request.bucket("order"));
+        List<String> ids = new ArrayList<>();
+        for (String state : List.of("Enabled", "Suspended", "Enabled")) {
+            s3.putBucketVersioning(
+                    request -> request.bucket("order").versioningConfiguration(all -> all.status(state)));
+            put(path("order/f"), state);
+            ids.addFirst(
+                    s3.headObject(request -> request.bucket("order").key("f")).versionId());
+        }
+
+        assertThat(s3.listObjectVersions(request -> request.bucket("order")).versions())
+                .extracting(ObjectVersion::versionId)
+                .isEqualTo(ids);
+        s3.deleteObject(request -> request.bucket("order").key("f").versionId(ids.getFirst()));
+        assertThat(files.open(files.find(path("order/f")).orElseThrow(), 0, 9)).hasContent("Suspended");
+    }
+}
