@@ -43,12 +43,14 @@ public record VolumeDigest(long files, long hash, OptionalLong dataHash) {
     }
 
     /**
-     * Returns whether replicas with these digests hold the same files. Unknown data hashes are left out of the
-     * comparison.
+     * Returns whether replicas with these digests hold the same files. The data hashes decide if all are known, because
+     * records with the same data may differ in length. Otherwise the lengths must match too.
      */
     public static boolean areEqual(Collection<VolumeDigest> replicas) {
+        boolean knowsData = replicas.stream().allMatch(replica -> replica.dataHash.isPresent());
         return replicas.stream()
-                                .map(replica -> new VolumeDigest(replica.files, replica.hash, OptionalLong.empty()))
+                                .map(replica -> new VolumeDigest(
+                                        replica.files, knowsData ? 0 : replica.hash, OptionalLong.empty()))
                                 .distinct()
                                 .count()
                         <= 1

@@ -150,6 +150,8 @@ enum RpcPermissions {
             kelp_pb.Encodings
               List always
               Encode always
+              Decode always
+              Delete always
             kelp_pb.Masters
               Introduce always
               Join always
@@ -161,6 +163,7 @@ enum RpcPermissions {
               UpdateFilerGroup always
               PruneCollection always
               ListHolders
+              ReopenVolume
             kelp_pb.Entries
               Modify large
               Store large

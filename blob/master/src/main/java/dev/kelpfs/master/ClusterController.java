@@ -6,7 +6,6 @@ import dev.kelpfs.consensus.state.MasterState;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.ServerAddress;
-import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.master.assign.AssignParameters;
@@ -33,6 +32,7 @@ import dev.kelpfs.master.registry.RegistryUpdater;
 import dev.kelpfs.master.registry.StandbyTopology;
 import dev.kelpfs.master.repair.AutoRepair;
 import dev.kelpfs.master.repair.CollisionReports;
+import dev.kelpfs.master.repair.ErasureCodedCluster;
 import dev.kelpfs.master.repair.NetworkLoss;
 import dev.kelpfs.master.repair.RepairControl;
 import dev.kelpfs.master.repair.ShardRepair;
@@ -55,11 +55,10 @@ import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.ec.ReportedRatios;
 import dev.kelpfs.repair.step.VolumeIdCollisions;
 import dev.kelpfs.rpc.RpcChannels;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.ExecutorService;
@@ -103,7 +102,7 @@ final class ClusterController implements AutoCloseable {
     final RepairControl repairControl;
     final CollisionReports collisions;
     private final AutoRepair autoRepair;
-    private final ShardRepair shardRepair;
+    final ShardRepair shardRepair;
     private final ShardRatios shardRatios;
     private final AutoVacuum autoVacuum;
     private final ProactiveGrowth proactiveGrowth;
@@ -280,14 +279,16 @@ final class ClusterController implements AutoCloseable {
                 channels,
                 random,
                 ticker);
-        boolean encodes = !config.get(MasterConfig.ENCODING).collections().isEmpty();
+
         this.shardRepair = new ShardRepair(
                 config.get(MasterConfig.REPAIR),
                 config.get(MasterConfig.ENCODING),
                 new ShardRepair.Cluster(
-                        topology::hasAllShards,
-                        () -> ecVolumes(encodes),
+                        new ErasureCodedCluster(
+                                topology, shardRatios, log, registryUpdater::holders, this::expectsUnknownVolumes),
                         this::repairPauseReason,
+                        () -> Optional.of(config.get(MasterConfig.GARBAGE_THRESHOLD))
+                                .filter(_ -> autoVacuumSwitch.isEnabled()),
                         config.volumeSizeLimitBytes(),
                         clock),
                 repairControl,
@@ -307,21 +308,6 @@ final class ClusterController implements AutoCloseable {
         this.defaults = new AssignParameters.Defaults(
                 config.get(MasterConfig.DEFAULT_REPLICATION),
                 config.get(MasterConfig.PREALLOCATES_VOLUMES) ? config.volumeSizeLimitBytes() : 0);
-    }
-
-    /**
-     * Returns the EC view of the cluster, and updates the topology with the shard ratios, which heartbeats do not
-     * carry.
-     *
-     * @param withPlain whether to include volumes without shards
-     */
-    private ClusterView ecVolumes(boolean withPlain) {
-        ClusterView cluster = ClusterView.of(
-                withPlain ? topology.describe(VolumeFilter.ALL) : topology.describeErasureCoded(), shardRatios);
-        Map<VolumeId, ShardRatio> ratios = new HashMap<>();
-        cluster.ecVolumes().forEach((id, volume) -> ratios.put(id, volume.ratio()));
-        topology.shardRatios(ratios);
-        return cluster;
     }
 
     private Optional<String> repairPauseReason() {
@@ -404,7 +390,7 @@ final class ClusterController implements AutoCloseable {
                 .isPresent();
     }
 
-    private void tick() {
+    private void tick() throws IOException {
         topology.tick();
         registryUpdater.compareIncompleteServers();
         movedServers.check();
@@ -413,6 +399,7 @@ final class ClusterController implements AutoCloseable {
             registryUpdater.compareAllUpServers();
             isComparisonDue = false;
         }
+        if (volumeIds.hasSeenForeignVolumes()) repairControl.volumesAdopted();
     }
 
     /** Closes the streams and stops the threads. */

@@ -114,7 +114,14 @@ public final class MasterConfig extends ServerConfig<MasterConfig> {
             source -> new EncodingSettings(
                     source.parse("encodeCollections", MasterConfig::shardRatios),
                     source.integer("encodeFullPercent", 0, 100),
-                    source.duration("encodeQuietFor")),
+                    source.duration("encodeQuietFor"),
+                    source.isOn("autoEncode"),
+                    (long) source.integer("encodeMinSizeMB", 0, MAX_COUNT) << 20),
+            Flag.toggle(
+                    "autoEncode",
+                    true,
+                    "erasure-code idle replicated volumes with a ratio that suits the servers; clusters that are not new must also run ec.auto -enable"),
+            Flag.integer("encodeMinSizeMB", 32, "minimum size in MiB of a volume that -autoEncode encodes"),
             Flag.text(
                     "encodeCollections",
                     "",
@@ -123,7 +130,7 @@ public final class MasterConfig extends ServerConfig<MasterConfig> {
             Flag.integer(
                     "encodeFullPercent",
                     95,
-                    "erasure-code only volumes that have reached this percentage of the size limit"),
+                    "erasure-code only volumes of -encodeCollections that have reached this percentage of the size limit"),
             Flag.duration(
                     "encodeQuietFor", "1h", "erasure-code only volumes that have not been modified for this long"));
 

@@ -127,6 +127,7 @@ final class MasterEndpoints {
                         () -> readFromTerm(controller -> controller.topology.layoutUse()));
         shared.metrics().watchLocks(() -> readFromTerm(controller -> List.copyOf(controller.locks.clients())));
         shared.metrics().watchDefects(() -> readFromTerm(controller -> controller.topology.defects()));
+        shared.metrics().watchSpace(() -> readFromTerm(controller -> List.of(controller.shardRepair.space())));
         shared.metrics().watchDisks(() -> readFromTerm(controller -> FaultyDiskReport.of(controller.topology)));
     }
 
@@ -277,6 +278,11 @@ final class MasterEndpoints {
             VolumeId volume = new VolumeId(volumeId);
             return HoldersResponse.of(leader.topology, volume, leader.holders(volume));
         }
+
+        @Override
+        public boolean reopenVolume(int volumeId) throws IOException {
+            return leading().shardRepair.reopen(new VolumeId(volumeId));
+        }
     }
 
     private ClusterHealth health(HealthRequest request) {
@@ -291,6 +297,8 @@ final class MasterEndpoints {
                 .toBuilder();
         term.ifPresent(leading -> {
             health.addAllConflicts(leading.controller.collisions.current());
+            health.setAutoEncodingObstacle(
+                    leading.controller.shardRepair.autoEncodingObstacle().orElse(""));
             if (request.getWithSuspects()) health.setSuspects(leading.controller.topology.describeSuspects());
         });
         return health.build();

@@ -48,7 +48,7 @@ class EncodingPlanTest {
     @Test
     void fiveServersTolerateOneFailure() {
         EncodingPlan plan = plan("000", ShardRatio.DEFAULT, 5);
-        assertThat(plan.after()).isEqualTo(new FaultTolerance(1, 0, 0));
+        assertThat(plan.after()).isEqualTo(new FaultTolerance(1, 1, 0, 0));
         assertThat(plan.after().covers(plan.before())).isTrue();
         assertThat(plan)
                 .hasToString("volume 1: 10+4 shards on 5 servers, encoded on 10.0.0.0:8080;"
@@ -59,12 +59,12 @@ class EncodingPlanTest {
     @Test
     void rackFaultToleranceNeedsFourRacks() {
         EncodingPlan three = plan("010", ShardRatio.DEFAULT, 3, 3, 3);
-        assertThat(three.before()).isEqualTo(new FaultTolerance(1, 1, 0));
+        assertThat(three.before()).isEqualTo(new FaultTolerance(1, 1, 1, 0));
         assertThat(three.after().racks()).isZero();
         assertThat(three.after().covers(three.before())).isFalse();
 
         EncodingPlan four = plan("010", ShardRatio.DEFAULT, 2, 2, 2, 2);
-        assertThat(four.after()).isEqualTo(new FaultTolerance(2, 1, 0));
+        assertThat(four.after()).isEqualTo(new FaultTolerance(2, 2, 1, 0));
         assertThat(four.after().covers(four.before())).isTrue();
         // Three of the nine shards may be lost, and each rack holds three.
         assertThat(plan("010", new ShardRatio(6, 3), 3, 3, 3).after().racks()).isEqualTo(1);

@@ -10,10 +10,12 @@ import dev.kelpfs.disk.DiskFullException;
 import dev.kelpfs.disk.DiskSpace;
 import dev.kelpfs.disk.probe.DiskProbe;
 import dev.kelpfs.storage.ec.EcDirectory;
+import dev.kelpfs.storage.files.CompactionLeftovers;
 import dev.kelpfs.storage.files.IncomingFiles;
 import dev.kelpfs.storage.files.VolumeFiles;
 import dev.kelpfs.storage.files.VolumeName;
 import dev.kelpfs.storage.files.VolumeRejectedException;
+import dev.kelpfs.storage.files.VolumeRemoval;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.SyncPoints;
 import dev.kelpfs.storage.volume.TierPendingException;
@@ -182,7 +184,7 @@ final class DataDirectory {
                             + " otherwise move it elsewhere");
         }
         for (VolumeName name : found.names()) {
-            if (found.erasureCoded().contains(name)) continue;
+            if (found.erasureCoded().contains(name) && !recoverBesideShards(name)) continue;
             VolumeName existing = names.putIfAbsent(name.id(), name);
             if (existing != null) {
                 reject(
@@ -208,6 +210,22 @@ final class DataDirectory {
             }
         });
         context.syncPoints().sync();
+    }
+
+    /**
+     * Completes or rolls back an interrupted decode or deletion of a replica that shares this directory with its shards.
+     *
+     * @return whether the replica exists now
+     */
+    private boolean recoverBesideShards(VolumeName name) {
+        VolumeFiles files = files(name);
+        try {
+            if (disk.exists(files.note())) VolumeRemoval.removeAll(disk, files);
+            if (disk.exists(files.compactedDat())) CompactionLeftovers.recover(disk, files);
+        } catch (IOException e) {
+            LOG.warn("failed to clean up a replica of erasure-coded volume {}: {}", name, e.getMessage());
+        }
+        return disk.exists(files.dat());
     }
 
     private DirectoryScan scan() throws IOException {

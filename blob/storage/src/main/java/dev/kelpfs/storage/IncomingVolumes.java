@@ -43,7 +43,8 @@ final class IncomingVolumes {
         store.volume(volume.id()).ifPresent(old -> old.setBeingReplaced(false));
     }
 
-    ReceiveResult receive(VolumeName name, DiskType type, long bytes, long sizeLimitBytes, boolean preallocating)
+    ReceiveResult receive(
+            VolumeName name, DiskType type, long bytes, long sizeLimitBytes, boolean preallocating, boolean isDecoded)
             throws IOException {
         if (has(name.id()))
             return new ReceiveResult.Conflict("this server is already receiving a copy of volume " + name.id());
@@ -51,6 +52,9 @@ final class IncomingVolumes {
         for (DataDirectory directory : directories) {
             for (VolumeName found : directory.find(name.id())) {
                 if (old.isPresent() && found.equals(old.get().files().name())) continue;
+                if (isDecoded
+                        && found.equals(name)
+                        && !directory.disk().exists(directory.files(name).dat())) continue;
                 Optional<String> remains = VolumeOpener.describeFiles(directory.disk(), directory.files(found));
                 if (remains.isEmpty()) continue;
                 return new ReceiveResult.Conflict(

@@ -10,6 +10,7 @@ import dev.kelpfs.disk.probe.DiskProbe;
 import dev.kelpfs.storage.ec.EcEnvironment;
 import dev.kelpfs.storage.ec.EcShardReport;
 import dev.kelpfs.storage.ec.EcStore;
+import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.ec.StripeLayout.BlockSizes;
 import dev.kelpfs.storage.files.IndexRelocation;
 import dev.kelpfs.storage.files.VolumeFiles;
@@ -310,7 +311,12 @@ public final class Store implements AutoCloseable {
      * @throws IOException on a disk error
      */
     public synchronized ReceiveResult receive(VolumeName name, DiskType type, long bytes) throws IOException {
-        return incoming.receive(name, type, bytes, sizeLimitBytes, preallocating);
+        return incoming.receive(name, type, bytes, sizeLimitBytes, preallocating, false);
+    }
+
+    /** Like {@link #receive}, for a replica that is decoded from this server's shards and may share their directory. */
+    public synchronized ReceiveResult receiveDecoded(EcVolume from, long bytes) throws IOException {
+        return incoming.receive(from.name(), shards.diskType(from), bytes, sizeLimitBytes, preallocating, true);
     }
 
     /**
@@ -417,6 +423,7 @@ public final class Store implements AutoCloseable {
             deleteWithObject(volume);
             deleted.add(volume.id());
         }
+        deleted.addAll(shards.removeCollection(collection));
         return deleted;
     }
 

@@ -289,7 +289,7 @@ final class VolumeServerParts {
                         new FileServices.Transfers(
                                 config.get(VolumeServerConfig.CONCURRENT_DOWNLOAD_BYTES),
                                 config.get(VolumeServerConfig.DOWNLOAD_WAIT))),
-                new FileServices.Cluster(locations, replicas(), peerClient(), chunkHolders),
+                new FileServices.Cluster(locations, replicas(), peerClient(), chunkHolders, masterLookups()),
                 new FileServices.Content(
                         new ManifestMemory(config.get(VolumeServerConfig.MANIFEST_MEMORY_BYTES)),
                         images,
@@ -340,11 +340,11 @@ final class VolumeServerParts {
     private ErasureCodedVolumes createEcVolumes() {
         MasterShardLookups masters = new MasterShardLookups(masterLookups());
         return new ErasureCodedVolumes(
-                store.shards(),
+                store,
                 server.channels(),
                 fetcher,
                 new ShardLocations(masters, environment.ticker()),
-                masters::hasPlainReplicas,
+                masters::plainReplicas,
                 master::self,
                 environment.ticker(),
                 config.get(VolumeServerConfig.SCRUB_BYTES_PER_SECOND));

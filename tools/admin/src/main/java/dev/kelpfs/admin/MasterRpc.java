@@ -6,6 +6,7 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.ec.ReportedRatios;
+import dev.kelpfs.repair.ec.ReportedUsage;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.NotLeader;
 import dev.kelpfs.rpc.RpcChannels;
@@ -62,6 +63,7 @@ public final class MasterRpc {
     private final List<ServerAddress> known;
     private final ServerRpc servers;
     private final ShardRatios ratios;
+    private final ReportedUsage usage;
     private final Ticker ticker;
 
     private final Duration timeout;
@@ -78,6 +80,7 @@ public final class MasterRpc {
         this.known = List.copyOf(known);
         this.servers = new ServerRpc(channels);
         this.ratios = new ReportedRatios(channels);
+        this.usage = new ReportedUsage(channels);
         this.ticker = ticker;
 
         this.timeout = timeout;
@@ -316,6 +319,12 @@ public final class MasterRpc {
     /** Returns the leader's current view of the cluster. */
     public ClusterView cluster() throws ServerCallException {
         return view(volumeList().getTopologyInfo());
+    }
+
+    /** Like {@link #cluster}, but also asks the shard holders how much of each erasure-coded volume is garbage. */
+    public ClusterView clusterWithUsage() throws ServerCallException {
+        ClusterView cluster = cluster();
+        return cluster.withUsage(usage.of(cluster));
     }
 
     /** Builds the view of a topology, querying volume servers for shard ratios that are not yet cached. */

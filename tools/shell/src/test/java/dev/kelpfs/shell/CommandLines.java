@@ -34,6 +34,8 @@ final class CommandLines {
             entry("ec.encode", "-volumeId=3 -force"),
             entry("ec.rebuild", "-apply"),
             entry("ec.scrub", ""),
+            entry("ec.auto", ""),
+            entry("ec.vacuum", "-apply"),
             entry("ec.shard.unmount", "-volumeId=9 -shardId=3 -apply"),
             entry("fs.cat", "/a"),
             entry("fs.cd", "/a"),

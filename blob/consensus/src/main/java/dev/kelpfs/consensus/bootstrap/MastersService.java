@@ -19,6 +19,8 @@ import dev.kelpfs.wire.kelp.LeaderView;
 import dev.kelpfs.wire.kelp.MastersGrpc.MastersImplBase;
 import dev.kelpfs.wire.kelp.PruneCollectionRequest;
 import dev.kelpfs.wire.kelp.PruneCollectionResponse;
+import dev.kelpfs.wire.kelp.ReopenVolumeRequest;
+import dev.kelpfs.wire.kelp.ReopenVolumeResponse;
 import dev.kelpfs.wire.kelp.VolumeHolders;
 import dev.kelpfs.wire.kelp.VolumeHoldersRequest;
 import dev.kelpfs.wire.kelp.WatchLeaderRequest;
@@ -66,6 +68,9 @@ public final class MastersService extends MastersImplBase {
 
         /** Lists the servers that have or may have files of a volume. */
         VolumeHolders holders(int volumeId) throws IOException;
+
+        /** Requests that a volume be decoded so that it accepts writes, and returns whether it has been. */
+        boolean reopenVolume(int volumeId) throws IOException;
     }
 
     /**
@@ -129,6 +134,15 @@ public final class MastersService extends MastersImplBase {
     @Override
     public void listHolders(VolumeHoldersRequest request, StreamObserver<VolumeHolders> responseObserver) {
         complete(responseObserver, () -> administration.holders(request.getVolumeId()));
+    }
+
+    @Override
+    public void reopenVolume(ReopenVolumeRequest request, StreamObserver<ReopenVolumeResponse> responseObserver) {
+        complete(
+                responseObserver,
+                () -> ReopenVolumeResponse.newBuilder()
+                        .setOpen(administration.reopenVolume(request.getVolumeId()))
+                        .build());
     }
 
     @FunctionalInterface

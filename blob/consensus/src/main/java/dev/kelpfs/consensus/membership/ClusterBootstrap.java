@@ -60,7 +60,7 @@ public final class ClusterBootstrap {
                     clusterId,
                     highestVolumeId + UNSEEN_VOLUME_IDS);
         }
-        CommitWaiter.commit(log, StateCommands.foundCluster(clusterId), FAILURE);
+        CommitWaiter.commit(log, StateCommands.foundCluster(clusterId, highestVolumeId == 0), FAILURE);
         return true;
     }
 

@@ -1,8 +1,10 @@
 package dev.kelpfs.consensus.state;
 
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.wire.kelp.AutoEncoding;
 import dev.kelpfs.wire.kelp.ChangeMasters;
 import dev.kelpfs.wire.kelp.ChangeRegistry;
+import dev.kelpfs.wire.kelp.FoundCluster;
 import dev.kelpfs.wire.kelp.MasterCommand;
 import dev.kelpfs.wire.kelp.MasterSnapshot;
 import dev.kelpfs.wire.kelp.RepairInstructions;
@@ -91,7 +93,7 @@ public final class MasterState {
         }
         UnknownVersionException.check("command " + index, command.getVersion());
         ApplyResult applied = switch (command.getChangeCase()) {
-            case FOUND_CLUSTER -> createCluster(command.getFoundCluster().getClusterId());
+            case FOUND_CLUSTER -> createCluster(command.getFoundCluster());
             case RESERVE_KEYS -> reserve(command.getReserveKeys());
             case RESERVE_VOLUME_IDS -> reserve(command.getReserveVolumeIds());
             case CHANGE_REGISTRY -> change(command.getChangeRegistry());
@@ -163,9 +165,15 @@ public final class MasterState {
         return repairs;
     }
 
-    private ApplyResult createCluster(String requested) {
-        if (requested.isEmpty()) return new ApplyResult.Rejected("cluster id must not be empty");
-        if (clusterId.isEmpty()) clusterId = requested;
+    private ApplyResult createCluster(FoundCluster requested) {
+        if (requested.getClusterId().isEmpty()) return new ApplyResult.Rejected("cluster id must not be empty");
+        if (clusterId.isEmpty()) {
+            clusterId = requested.getClusterId();
+            if (requested.getAutoEncodes())
+                repairs = repairs.toBuilder()
+                        .setAutoEncoding(AutoEncoding.AUTO_ENCODING_BY_DEFAULT)
+                        .build();
+        }
         return new ApplyResult.Founded(clusterId);
     }
 

@@ -34,8 +34,14 @@ public final class StateCommands {
     private StateCommands() {}
 
     public static MasterCommand foundCluster(String clusterId) {
+        return foundCluster(clusterId, false);
+    }
+
+    /** Returns a command that sets the cluster id and, for a cluster without inherited volumes, turns on automatic erasure coding. */
+    public static MasterCommand foundCluster(String clusterId, boolean autoEncodes) {
         return command()
-                .setFoundCluster(FoundCluster.newBuilder().setClusterId(clusterId))
+                .setFoundCluster(
+                        FoundCluster.newBuilder().setClusterId(clusterId).setAutoEncodes(autoEncodes))
                 .build();
     }
 

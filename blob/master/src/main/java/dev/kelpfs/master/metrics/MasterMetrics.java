@@ -4,6 +4,7 @@ import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.master.topology.FaultyDiskReport;
 import dev.kelpfs.master.topology.LayoutUse;
 import dev.kelpfs.master.topology.VolumeView;
+import dev.kelpfs.repair.ec.SpaceUsage;
 import dev.kelpfs.serving.PlainCounter;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -111,6 +112,41 @@ public final class MasterMetrics {
                         .forEach((labels, count) ->
                                 gauge.call(count.doubleValue(), labels.getFirst(), labels.getLast())))
                 .register(registry);
+    }
+
+    /**
+     * Registers gauges for the cluster's space and fault tolerance.
+     *
+     * @param space supplies one element on the leader, and none on a follower
+     */
+    public void watchSpace(Supplier<List<SpaceUsage>> space) {
+        MultiCollector collector = () -> {
+            GaugeSnapshot.Builder bytes = GaugeSnapshot.builder()
+                    .name("kelp_space_bytes")
+                    .help("bytes stored (logical), on disk (raw), and on disk but deleted (garbage)");
+            GaugeSnapshot.Builder failures = GaugeSnapshot.builder()
+                    .name("kelp_tolerated_failures")
+                    .help("simultaneous failures that every volume survives, by failure domain");
+            for (SpaceUsage now : space.get()) {
+                bytes.dataPoint(point("kind", "logical", now.logicalBytes()))
+                        .dataPoint(point("kind", "raw", now.rawBytes()))
+                        .dataPoint(point("kind", "garbage", now.garbageBytes()));
+                now.tolerance()
+                        .ifPresent(tolerance -> failures.dataPoint(point("domain", "server", tolerance.servers()))
+                                .dataPoint(point("domain", "machine", tolerance.hosts()))
+                                .dataPoint(point("domain", "rack", tolerance.racks()))
+                                .dataPoint(point("domain", "data_center", tolerance.dataCenters())));
+            }
+            return new MetricSnapshots(bytes.build(), failures.build());
+        };
+        registry.register(collector);
+    }
+
+    private static GaugeDataPointSnapshot point(String label, String name, long value) {
+        return GaugeDataPointSnapshot.builder()
+                .labels(Labels.of(label, name))
+                .value((double) value)
+                .build();
     }
 
     /** Registers a gauge with one series per client that holds a lock. */

@@ -5,6 +5,7 @@ import dev.kelpfs.consensus.state.StateCommands;
 import dev.kelpfs.consensus.state.StateLog;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.wire.kelp.AutoEncoding;
 import dev.kelpfs.wire.kelp.AutomaticRepair;
 import dev.kelpfs.wire.kelp.ChangeRepairsRequest;
 import dev.kelpfs.wire.kelp.PostponeRepair;
@@ -90,6 +91,7 @@ public final class RepairControl {
             case BYTES_PER_SECOND -> limit(request.getBytesPerSecond());
             case FIRST -> prioritize(new VolumeId(request.getFirst()));
             case POSTPONE -> postpone(request.getPostpone());
+            case AUTO_ENCODES -> autoEncode(request.getAutoEncodes());
             case CHANGE_NOT_SET -> throw new IOException("requested repair change is not supported by this release");
         };
     }
@@ -115,6 +117,17 @@ public final class RepairControl {
         if (!overrides().isPaused()) return "no change: repairs were not paused";
         commit(RepairOverrides::resumed);
         return "repairs resumed";
+    }
+
+    private String autoEncode(boolean isOn) throws IOException {
+        commit(overrides -> overrides.encoding(isOn ? AutoEncoding.AUTO_ENCODING_ON : AutoEncoding.AUTO_ENCODING_OFF));
+        return "automatic erasure coding is " + (isOn ? "enabled" : "disabled");
+    }
+
+    /** Turns off automatic erasure coding, unless an operator turned it on, because the cluster was not created empty after all. */
+    public void volumesAdopted() throws IOException {
+        if (overrides().message().getAutoEncoding() == AutoEncoding.AUTO_ENCODING_BY_DEFAULT)
+            commit(overrides -> overrides.encoding(AutoEncoding.AUTO_ENCODING_OFF));
     }
 
     private String limit(long bytesPerSecond) throws IOException {

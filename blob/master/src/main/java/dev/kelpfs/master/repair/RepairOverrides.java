@@ -1,6 +1,7 @@
 package dev.kelpfs.master.repair;
 
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.wire.kelp.AutoEncoding;
 import dev.kelpfs.wire.kelp.PostponedRepair;
 import dev.kelpfs.wire.kelp.RepairInstructions;
 import java.time.Instant;
@@ -56,6 +57,10 @@ record RepairOverrides(RepairInstructions message, Map<VolumeId, Long> postponed
 
     RepairInstructions resumed() {
         return message.toBuilder().clearPausedEpochSeconds().clearPausedBy().build();
+    }
+
+    RepairInstructions encoding(AutoEncoding mode) {
+        return message.toBuilder().setAutoEncoding(mode).build();
     }
 
     RepairInstructions limited(long bytesPerSecond) {

@@ -16,9 +16,9 @@ import java.util.Optional;
 /**
  * A task that the leader runs on an erasure-coded volume or a volume to be encoded.
  *
- * @param ratio the volume's existing or intended shard ratio
+ * @param ratio the volume's existing or intended shard ratio; empty if it is to become replicated
  */
-record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
+record ShardTask(Kind kind, VolumeId volume, Optional<ShardRatio> ratio, String reason) {
     enum Kind {
         /** Rebuild lost shards. */
         REBUILD,
@@ -26,8 +26,18 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
         REMOVE_SURPLUS,
         /** Delete replicas left on servers that were down during encoding, or left by an interrupted encoding. */
         REMOVE_PLAIN,
+        /** Delete the incomplete shards of an interrupted conversion, or stale shards of a decoded volume. */
+        RESTORE_PLAIN,
         /** Encode a volume selected by the policy. */
-        ENCODE
+        ENCODE,
+        /** Decode a volume so that a client can overwrite a file. */
+        REOPEN,
+        /** Convert a volume whose ratio cannot provide its fault tolerance on the remaining servers. */
+        PROTECT,
+        /** Rewrite a volume to drop its garbage or to use a better ratio. */
+        RECODE,
+        /** Copy the deletions that some shard holders have missed. */
+        MERGE_DELETIONS
     }
 
     /** Identifies a task by kind and volume, ignoring its reason text. */
@@ -56,9 +66,11 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
             if (missing == 0 && plain) {
                 others.add(of(Kind.REMOVE_PLAIN, volume, "is erasure-coded but still has regular replicas"));
             } else if (missing != 0 && plain && !(volume.isReadable() && cluster.areShardsNewer(volume.id()))) {
-                stuck.add(volume + " has " + Integer.bitCount(volume.present()) + " of "
-                        + volume.ratio().total()
-                        + " shards as well as regular replicas: an encode or decode was interrupted; run it again");
+                others.add(of(
+                        Kind.RESTORE_PLAIN,
+                        volume,
+                        "has " + Integer.bitCount(volume.present()) + " of "
+                                + volume.ratio().total() + " shards as well as regular replicas"));
             } else if (missing != 0 && volume.isReadable()) {
                 rebuilds.add(of(Kind.REBUILD, volume, "is missing " + missing + " of its shards"));
             } else if (missing != 0) {
@@ -76,7 +88,7 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
             selection.ratio(regular.replicas(), sizeLimitBytes, nowEpochSeconds).ifPresent(ratio -> {
                 EncodingPlan plan = EncodingPlan.of(cluster, id, ratio);
                 if (plan.after().covers(plan.before())) {
-                    tasks.add(new ShardTask(Kind.ENCODE, id, ratio, "volume " + id + " is full and idle"));
+                    tasks.add(new ShardTask(Kind.ENCODE, id, Optional.of(ratio), "volume " + id + " is full and idle"));
                 } else {
                     stuck.add("volume " + id
                             + " is full and idle but will not be encoded: its replicas tolerate the loss of "
@@ -87,8 +99,8 @@ record ShardTask(Kind kind, VolumeId volume, ShardRatio ratio, String reason) {
         return new Plan(tasks, stuck);
     }
 
-    private static ShardTask of(Kind kind, VolumeShards volume, String problem) {
-        return new ShardTask(kind, volume.id(), volume.ratio(), volume + " " + problem);
+    static ShardTask of(Kind kind, VolumeShards volume, String problem) {
+        return new ShardTask(kind, volume.id(), Optional.of(volume.ratio()), volume + " " + problem);
     }
 
     private static boolean hasSurplus(ClusterView cluster, VolumeShards volume) {

@@ -69,6 +69,11 @@ public final class AdminOperations {
         if (request.getVolumeId() != 0) {
             if (!summary.skipped().isEmpty())
                 throw status(Status.UNKNOWN, summary.skipped().getFirst());
+            if (topology.hasShards(new VolumeId(request.getVolumeId())) && summary.rewritten() + summary.clean() == 0) {
+                throw status(
+                        Status.UNKNOWN,
+                        "volume " + new VolumeId(request.getVolumeId()) + " is erasure-coded; run ec.vacuum");
+            }
             if (summary.rewritten() + summary.clean() == 0) {
                 throw status(
                         Status.UNKNOWN,

@@ -120,6 +120,7 @@ public final class TopologyListings {
             CollectionStatistics.Builder sum = sum(sums, volume.collection());
             sum.setFileCount(sum.getFileCount() + volume.files())
                     .setDeleteCount(sum.getDeleteCount() + volume.deletedFiles())
+                    .setDeletedByteCount(sum.getDeletedByteCount() + volume.deletedBytes())
                     .setSize(sum.getSize() + volume.dataBytes())
                     .setPhysicalSize(sum.getPhysicalSize() + volume.allBytes())
                     .setVolumeCount(sum.getVolumeCount() + 1);
@@ -183,7 +184,9 @@ public final class TopologyListings {
                 normal.stream()
                                 .mapToLong(usage -> usage.logicalBytes() - usage.logicalDeletedBytes())
                                 .sum()
-                        + ecVolumes.stream().mapToLong(EcUsage::dataBytes).sum());
+                        + ecVolumes.stream()
+                                .mapToLong(volume -> volume.dataBytes() - volume.deletedBytes())
+                                .sum());
     }
 
     /**

@@ -5,6 +5,7 @@ import dev.kelpfs.wire.kelp.RegisteredShards;
 import dev.kelpfs.wire.master.VolumeEcShardInformationMessage;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -96,6 +97,13 @@ final class EcShards {
         return List.copyOf(byVolumeAndDisk.values());
     }
 
+    /** Returns when each volume was encoded, as far as that is known. */
+    Map<Integer, Long> generations() {
+        Map<Integer, Long> runs = new HashMap<>();
+        byVolumeAndDisk.values().forEach(info -> runs.merge(info.getId(), info.getEncodeTsNs(), Math::max));
+        return runs;
+    }
+
     Set<Integer> volumeIds() {
         Set<Integer> ids = new TreeSet<>(Integer::compareUnsigned);
         byVolumeAndDisk.values().forEach(info -> ids.add(info.getId()));
@@ -134,10 +142,14 @@ final class EcShards {
                 .orElse(0);
     }
 
-    /** Returns the servers that hold each of a volume's shards, by shard id. */
+    /** Returns the servers that hold each of a volume's shards, by shard id, omitting those of earlier encodings. */
     static Map<Integer, List<NodeLocation>> locations(Iterable<Node> nodes, int volumeId) {
         SortedMap<Integer, List<NodeLocation>> locations = new TreeMap<>();
+        long newest = 0;
+        for (Node node : nodes) newest = Math.max(newest, node.ecShards.encodeEpochNanos(volumeId));
         for (Node node : nodes) {
+            long run = node.ecShards.encodeEpochNanos(volumeId);
+            if (run != 0 && run != newest) continue;
             for (int remaining = node.ecShards.bits(volumeId); remaining != 0; remaining &= remaining - 1) {
                 locations
                         .computeIfAbsent(Integer.numberOfTrailingZeros(remaining), _ -> new ArrayList<>())

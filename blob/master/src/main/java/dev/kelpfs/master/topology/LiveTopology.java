@@ -46,7 +46,7 @@ public final class LiveTopology {
     }
 
     private final Ticker ticker;
-    private final TopologySnapshot snapshot = new TopologySnapshot();
+    final TopologySnapshot snapshot = new TopologySnapshot();
     private final ChangeSignal changeSignal;
     private final ReentrantLock lock = new ReentrantLock();
 
@@ -104,6 +104,11 @@ public final class LiveTopology {
     public boolean hasAllShards() {
         return snapshot.ecLocations.keySet().stream()
                 .allMatch(volume -> snapshot.eachShardOnce.contains(volume) && !snapshot.locations.containsKey(volume));
+    }
+
+    /** Returns whether any connected server has shards of a volume. Never blocks. */
+    public boolean hasShards(VolumeId volume) {
+        return snapshot.ecLocations.containsKey(volume);
     }
 
     /**
@@ -387,12 +392,6 @@ public final class LiveTopology {
                         replica -> replica.volume.isRepairable, shards -> topology.mayNeedRepair(shards.getId()))));
     }
 
-    /** Like {@link #describe}, but lists only erasure-coded volumes and their regular replicas. */
-    public TopologyInfo describeErasureCoded() {
-        return query(topology ->
-                TopologyMessages.tree(topology, new Selection(replica -> topology.hasShards(replica.id()), _ -> true)));
-    }
-
     /**
      * Like {@link #describe}, but lists only the volumes that may be unhealthy: those that may need repair, those with
      * both replicas and shards, and all erasure-coded volumes if any lacks shards or has too many.
@@ -451,7 +450,7 @@ public final class LiveTopology {
 
     /** Returns statistics for the erasure-coded volumes, sorted by id. */
     public List<EcUsage> ecUsage() {
-        return query(EcUsage::of);
+        return query(topology -> EcUsage.of(topology, snapshot.shardUsage));
     }
 
     /** Describes up to {@code limit} volumes whose replicas disagree on collection, replication or TTL. */

@@ -271,7 +271,11 @@ final class Topology {
     /** Applies a change to a server's EC shards. */
     void changeShards(Node node, Consumer<EcShards> change, TopologyEffects effects) {
         SortedMap<Integer, RegisteredShards> before = node.ecShards.registration(node.id);
+        Map<Integer, Long> generations = node.ecShards.generations();
         change.accept(node.ecShards);
+        node.ecShards.generations().forEach((id, run) -> {
+            if (!run.equals(generations.get(id))) changedEcVolumes.add(id);
+        });
         SortedMap<Integer, RegisteredShards> after = node.ecShards.registration(node.id);
         if (before.equals(after)) return;
         effects.registryDiffers(node.id);
@@ -481,9 +485,14 @@ final class Topology {
         Map<Integer, List<NodeLocation>> shards = EcShards.locations(nodes.values(), volumeId);
         List<NodeLocation> locations =
                 shards.values().stream().flatMap(List::stream).toList();
-        ShardRatio ratio = shardRatios.getOrDefault(volumeId, ShardRatio.DEFAULT);
+        // The next encoding may have another ratio.
+        if (shards.isEmpty()) shardRatios.remove(volumeId);
+        int copies = nodes.values().stream()
+                .mapToInt(node -> Integer.bitCount(node.ecShards.bits(volumeId)))
+                .sum();
+        ShardRatio ratio = shardRatio(volumeId);
         boolean complete = shards.size() >= ratio.total();
-        publish(snapshot.eachShardOnce, id, complete && locations.size() == ratio.total());
+        publish(snapshot.eachShardOnce, id, complete && copies == ratio.total());
         publish(snapshot.readFromShards, id, complete || (shards.size() >= ratio.data() && areShardsNewer(volumeId)));
         if (collection.isEmpty() || locations.isEmpty()) snapshot.ecLocations.remove(id);
         else snapshot.ecLocations.put(id, new LocatedVolume(new CollectionName(collection.get()), locations));
@@ -504,6 +513,10 @@ final class Topology {
                 .orElse(0);
         return regular.replicas.stream()
                 .allMatch(replica -> TimeUnit.SECONDS.toNanos(replica.modifiedEpochSeconds()) < encodeEpochNanos);
+    }
+
+    ShardRatio shardRatio(int volumeId) {
+        return shardRatios.getOrDefault(volumeId, ShardRatio.DEFAULT);
     }
 
     /** Sets the shard ratios of all erasure-coded volumes, which heartbeats do not carry. */

@@ -1,6 +1,8 @@
 package dev.kelpfs.master.topology;
 
 import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.repair.cluster.ShardUsage;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -22,4 +24,7 @@ final class TopologySnapshot {
 
     /** Erasure-coded volumes that have each shard on exactly one server. */
     final Set<VolumeId> eachShardOnce = ConcurrentHashMap.newKeySet();
+
+    /** What the erasure-coded volumes held when their servers were last queried. Written without the lock. */
+    volatile Map<VolumeId, ShardUsage> shardUsage = Map.of();
 }

@@ -80,11 +80,9 @@ class ShardTaskTest {
                 servers(4),
                 List.of(ReplicatedVolume.of(List.of(replica(3, ENCODED_SECONDS + 1, 950)))),
                 Map.of(ONE, volume));
-        assertThat(plan(changed, 2_000).tasks()).isEmpty();
-        assertThat(plan(changed, 2_000).stuck())
-                .singleElement()
-                .asString()
-                .contains("12 of 14 shards as well as regular replicas");
+        assertThat(plan(changed, 2_000).tasks())
+                .extracting(ShardTask::kind)
+                .containsExactly(ShardTask.Kind.RESTORE_PLAIN);
     }
 
     @Test

@@ -34,6 +34,7 @@ public final class ClusterView {
     private final Map<VolumeId, VolumeShards> ecVolumes;
     private final List<DiskShards> diskShards;
     private final List<ReplicatedVolume> volumes;
+    private final Map<VolumeId, ShardUsage> usage;
 
     /** Creates a view without erasure-coded volumes. */
     public ClusterView(List<StorageServer> servers, List<ReplicatedVolume> volumes) {
@@ -43,14 +44,16 @@ public final class ClusterView {
     /** Creates a view without shard sizes. */
     public ClusterView(
             List<StorageServer> servers, Collection<ReplicatedVolume> plain, Map<VolumeId, VolumeShards> ecVolumes) {
-        this(servers, plain, ecVolumes, List.of());
+        this(servers, plain, ecVolumes, List.of(), Map.of());
     }
 
     private ClusterView(
             List<StorageServer> servers,
             Collection<ReplicatedVolume> plain,
             Map<VolumeId, VolumeShards> ecVolumes,
-            List<DiskShards> diskShards) {
+            List<DiskShards> diskShards,
+            Map<VolumeId, ShardUsage> usage) {
+        this.usage = Map.copyOf(usage);
         this.servers = List.copyOf(servers);
         plain.forEach(volume -> this.plain.put(volume.id(), volume));
         this.ecVolumes = Collections.unmodifiableMap(new TreeMap<>(ecVolumes));
@@ -97,7 +100,7 @@ public final class ClusterView {
                         .toList())
                 .forEach((id, ratio) -> ecVolumes.computeIfPresent(id, (_, volume) -> volume.withRatio(ratio)));
         return new ClusterView(
-                servers, replicas.values().stream().map(ReplicatedVolume::of).toList(), ecVolumes, shards);
+                servers, replicas.values().stream().map(ReplicatedVolume::of).toList(), ecVolumes, shards, Map.of());
     }
 
     public List<StorageServer> servers() {
@@ -168,6 +171,17 @@ public final class ClusterView {
                         .toList(),
                 plain.values(),
                 ecVolumes,
-                diskShards);
+                diskShards,
+                usage);
+    }
+
+    /** Returns a view that also knows what the given erasure-coded volumes hold. */
+    public ClusterView withUsage(Map<VolumeId, ShardUsage> known) {
+        return new ClusterView(servers, plain.values(), ecVolumes, diskShards, known);
+    }
+
+    /** Returns what an erasure-coded volume holds, or empty if that was not requested or no server reported it. */
+    public Optional<ShardUsage> usage(VolumeId id) {
+        return Optional.ofNullable(usage.get(id));
     }
 }

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,7 +45,8 @@ public record CollectionTotals(
                 cluster.volumes().stream().map(CollectionTotals::ofReplicas),
                 cluster.ecVolumes().values().stream()
                         .filter(volume -> cluster.volume(volume.id()).isEmpty())
-                        .map(volume -> ofShards(volume, shards.getOrDefault(volume.id(), List.of()))));
+                        .map(volume -> ofShards(
+                                volume, shards.getOrDefault(volume.id(), List.of()), cluster.usage(volume.id()))));
     }
 
     private static CollectionTotals ofReplicas(ReplicatedVolume volume) {
@@ -60,17 +62,26 @@ public record CollectionTotals(
                 largest.getDeleteCount());
     }
 
-    private static CollectionTotals ofShards(VolumeShards volume, List<DiskShards> disks) {
+    private static CollectionTotals ofShards(VolumeShards volume, List<DiskShards> disks, Optional<ShardUsage> usage) {
         // All shards of a volume have the same size.
         long shardBytes = disks.stream().flatMap(disk -> disk.sizes().stream()).reduce(0L, Math::max);
         long files = disks.stream()
                 .mapToLong(disk -> disk.info().getFileCount())
                 .max()
                 .orElse(0);
-        long deletions =
-                disks.stream().mapToLong(disk -> disk.info().getDeleteCount()).sum();
+        // Every server records every deletion.
+        long deletions = disks.stream()
+                .mapToLong(disk -> disk.info().getDeleteCount())
+                .max()
+                .orElse(0);
         return new CollectionTotals(
-                volume.collection().text(), 1, shardBytes * volume.ratio().data(), files, 0, deletions);
+                volume.collection().text(),
+                1,
+                usage.map(ShardUsage::dataBytes)
+                        .orElse(shardBytes * volume.ratio().data()),
+                files,
+                usage.map(ShardUsage::garbageBytes).orElse(0L),
+                usage.map(known -> Math.max(0, files - known.liveFiles())).orElse(deletions));
     }
 
     private CollectionTotals plus(CollectionTotals other) {

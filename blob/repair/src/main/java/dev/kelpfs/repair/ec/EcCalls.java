@@ -1,5 +1,6 @@
 package dev.kelpfs.repair.ec;
 
+import com.google.protobuf.ByteString;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.ShardRatio;
@@ -7,9 +8,12 @@ import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.step.StepFailedException;
 import dev.kelpfs.repair.step.VolumeServers;
 import dev.kelpfs.rpc.ErrorCode;
+import dev.kelpfs.storage.files.VolumeInfo;
+import dev.kelpfs.storage.files.VolumeInfoFile;
+import dev.kelpfs.storage.files.VolumeName;
+import dev.kelpfs.wire.volume.CopyFileRequest;
 import dev.kelpfs.wire.volume.EcShardInfo;
 import dev.kelpfs.wire.volume.ScrubEcVolumeRequest;
-import dev.kelpfs.wire.volume.ScrubEcVolumeResponse;
 import dev.kelpfs.wire.volume.VolumeDeleteRequest;
 import dev.kelpfs.wire.volume.VolumeEcShardsCopyRequest;
 import dev.kelpfs.wire.volume.VolumeEcShardsDeleteRequest;
@@ -24,6 +28,8 @@ import dev.kelpfs.wire.volume.VolumeMarkWritableRequest;
 import dev.kelpfs.wire.volume.VolumeMountRequest;
 import dev.kelpfs.wire.volume.VolumeScrubMode;
 import dev.kelpfs.wire.volume.VolumeServerGrpc.VolumeServerBlockingStub;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -91,6 +97,35 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                         stub -> stub.volumeMarkWritable(VolumeMarkWritableRequest.newBuilder()
                                 .setVolumeId(id.bits())
                                 .build()));
+    }
+
+    /** Returns a regular replica's volume info, which has its read-only mark and the last encoder run it was part of. */
+    VolumeInfo replicaInfo(ServerAddress server) throws StepFailedException {
+        CopyFileRequest request = CopyFileRequest.newBuilder()
+                .setVolumeId(id.bits())
+                .setCollection(collection.text())
+                .setExt(".vif")
+                .setCompactionRevision(-1)
+                .setStopOffset(Long.MAX_VALUE)
+                .setIgnoreSourceFileNotFound(true)
+                .build();
+        ByteString json = servers()
+                .invoke("send the info file of volume " + id, server, VolumeServers.SHORT_TIMEOUT, stub -> {
+                    List<ByteString> parts = new ArrayList<>();
+                    stub.copyFile(request).forEachRemaining(part -> parts.add(part.getFileContent()));
+                    return ByteString.copyFrom(parts);
+                });
+        try {
+            return json.isEmpty()
+                    ? VolumeInfo.NONE
+                    : VolumeInfoFile.parse(json.toByteArray(), Path.of(name() + ".vif"));
+        } catch (IOException e) {
+            throw new StepFailedException(server + ": " + e.getMessage(), e);
+        }
+    }
+
+    VolumeName name() {
+        return new VolumeName(collection, id);
     }
 
     /** Generates all shards of a regular volume on its server. */
@@ -295,17 +330,6 @@ record EcCalls(EcContext context, VolumeId id, CollectionName collection) {
                                 .build()));
         markDeletable(server);
         return true;
-    }
-
-    /** Verifies the shards with a full scrub, which reads every file from both local and remote shards. */
-    ScrubEcVolumeResponse scrub(ServerAddress server) throws StepFailedException {
-        return callLong(
-                "read all files in the shards of volume " + id,
-                server,
-                stub -> stub.scrubEcVolume(ScrubEcVolumeRequest.newBuilder()
-                        .addVolumeIds(id.bits())
-                        .setMode(VolumeScrubMode.FULL)
-                        .build()));
     }
 
     /** Verifies a server's shards against their checksums and repairs them. Returns those that remain corrupt. */

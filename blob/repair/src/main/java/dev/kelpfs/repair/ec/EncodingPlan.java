@@ -47,8 +47,10 @@ public record EncodingPlan(
                 id, new CollectionName(volume.getCollection()), ratio, 0, Map.of(source, ratio.allBits()), Set.of());
         List<Move> moves = ShardPlacement.moves(result, cluster.servers());
         for (Move move : moves) result = result.moved(move.shard(), move.from(), move.to());
-        FaultTolerance before =
-                FaultTolerance.ofReplicas(holders, ReplicaPlacement.fromByte((byte) volume.getReplicaPlacement()));
+        // The replication setting is a lower bound, because some replicas may be offline.
+        FaultTolerance before = FaultTolerance.ofReplicas(holders)
+                .max(FaultTolerance.ofPlacement(
+                        ReplicaPlacement.fromByte((byte) volume.getReplicaPlacement()), cluster.servers()));
         return new EncodingPlan(source, moves, result, before, FaultTolerance.ofShards(result, cluster.servers()));
     }
 

@@ -32,13 +32,19 @@ public record EncodingPolicy(Function<String, Optional<ShardRatio>> ratios, doub
      * @param sizeLimitBytes the volume size limit
      */
     public Optional<ShardRatio> ratio(List<VolumeReplica> replicas, long sizeLimitBytes, long nowEpochSeconds) {
-        boolean isDue = replicas.stream()
+        return isIdle(replicas, (long) Math.ceil(sizeLimitBytes / PERCENT * fullPercent), quietFor, nowEpochSeconds)
+                ? ratios.apply(replicas.getFirst().info().getCollection())
+                : Optional.empty();
+    }
+
+    /** Returns whether a volume has live files, no TTL, a local data file of the given size, and no recent changes. */
+    public static boolean isIdle(List<VolumeReplica> replicas, long minBytes, Duration quietFor, long nowEpochSeconds) {
+        return replicas.stream()
                 .map(VolumeReplica::info)
                 .allMatch(replica -> replica.getTtl() == 0
                         && replica.getRemoteStorageName().isEmpty()
                         && replica.getFileCount() > replica.getDeleteCount()
-                        && replica.getSize() >= sizeLimitBytes / PERCENT * fullPercent
+                        && replica.getSize() >= minBytes
                         && nowEpochSeconds - replica.getModifiedAtSecond() >= quietFor.toSeconds());
-        return isDue ? ratios.apply(replicas.getFirst().info().getCollection()) : Optional.empty();
     }
 }

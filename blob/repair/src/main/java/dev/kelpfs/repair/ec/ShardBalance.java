@@ -87,7 +87,9 @@ public final class ShardBalance {
                     extra.getKey(), (_, server) -> server.plusShards(-Integer.bitCount(extra.getValue())));
         }
         List<Move> moves = new ArrayList<>();
+        // An earlier generation is not deleted in favor of one that cannot be read.
         List<ServerAddress> outdated = volume.outdated().stream()
+                .filter(_ -> volume.isReadable())
                 .sorted(Comparator.comparing(ServerAddress::toString))
                 .toList();
         Steps plan = new Steps(volume, outdated, surplus, moves);
@@ -152,7 +154,8 @@ public final class ShardBalance {
         boolean allowed = shard >= 0
                 && Integer.bitCount(volume.on(to.address())) < Integer.bitCount(sourceShards)
                 && preservesSpread(volume, from, to, StorageServer::dataCenter)
-                && preservesSpread(volume, from, to, StorageServer::rackName);
+                && preservesSpread(volume, from, to, StorageServer::rackName)
+                && preservesSpread(volume, from, to, StorageServer::host);
         return allowed ? Optional.of(new Move(shard, from.address(), to.address())) : Optional.empty();
     }
 

@@ -9,10 +9,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Chooses servers for a volume's shards. In order of priority: no server holds more shards than the volume has parity
- * shards; shards are spread evenly across data centers, racks and servers; well-placed shards are not moved. Stateless.
+ * shards; shards are spread evenly across data centers, racks, machines and servers; well-placed shards are not moved. Stateless.
  */
 public final class ShardPlacement {
     private ShardPlacement() {}
@@ -51,6 +52,19 @@ public final class ShardPlacement {
         return moves;
     }
 
+    /** Returns the volume as it would be after a rebuild and a rebalance. Shards that no server has space for are missing. */
+    public static VolumeShards ideal(VolumeShards volume, List<StorageServer> servers) {
+        Map<ServerAddress, Integer> shards = new HashMap<>();
+        int next = 0;
+        for (Map.Entry<ServerAddress, Integer> share :
+                shares(volume.ratio().total(), volume, servers).entrySet()) {
+            shards.put(share.getKey(), (int) (((1L << share.getValue()) - 1) << next));
+            next += share.getValue();
+        }
+        return new VolumeShards(
+                volume.id(), volume.collection(), volume.ratio(), volume.encodeEpochNanos(), shards, Set.of());
+    }
+
     /** Returns how many shards each server should hold, omitting servers with none. */
     static Map<ServerAddress, Integer> shares(int shards, VolumeShards volume, List<StorageServer> servers) {
         Shares shares = new Shares(volume);
@@ -63,10 +77,11 @@ public final class ShardPlacement {
         return shares.byServer;
     }
 
-    /** The number of shards assigned so far to each server, rack and data center. */
+    /** The number of shards assigned so far to each server, machine, rack and data center. */
     private static final class Shares {
         private final VolumeShards volume;
         private final Map<ServerAddress, Integer> byServer = new HashMap<>();
+        private final Map<String, Integer> byHost = new HashMap<>();
         private final Map<String, Integer> byRack = new HashMap<>();
         private final Map<String, Integer> byDataCenter = new HashMap<>();
 
@@ -87,6 +102,7 @@ public final class ShardPlacement {
                             server -> share(server) >= volume.ratio().parity())
                     .thenComparing(server -> byDataCenter.getOrDefault(server.dataCenter(), 0))
                     .thenComparing(server -> byRack.getOrDefault(server.rackName(), 0))
+                    .thenComparing(server -> byHost.getOrDefault(server.host(), 0))
                     .thenComparingInt(this::share)
                     .thenComparing(server -> share(server) >= Integer.bitCount(volume.on(server.address())))
                     .thenComparing(StorageServer::freeShards, Comparator.reverseOrder())
@@ -95,6 +111,7 @@ public final class ShardPlacement {
 
         void add(StorageServer server) {
             byServer.merge(server.address(), 1, Integer::sum);
+            byHost.merge(server.host(), 1, Integer::sum);
             byRack.merge(server.rackName(), 1, Integer::sum);
             byDataCenter.merge(server.dataCenter(), 1, Integer::sum);
         }

@@ -11,13 +11,16 @@ import dev.kelpfs.repair.cluster.VolumeShards;
 import dev.kelpfs.repair.step.ReplicaReconciler;
 import dev.kelpfs.repair.step.ShardedVolumeCheck;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.repair.step.VolumeDigests;
-import dev.kelpfs.wire.volume.ScrubEcVolumeResponse;
+import dev.kelpfs.storage.files.VolumeInfo;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Erasure-codes one volume. Its replicas are deleted only after every file has been read back from the distributed
- * shards. If a process fails midway, all files remain readable and the encoding can be rerun. Single use; not
+ * shards. If a process fails midway, all files remain readable and the encoding can be rerun. On Kelp servers, deletions continue throughout. Single use; not
  * thread-safe.
  */
 public final class VolumeEncoding {
@@ -63,15 +66,20 @@ public final class VolumeEncoding {
         if (old != null && old.missing() == 0) {
             // All shards exist already: an earlier run was interrupted near its end, or a replica's server was down
             // during encoding.
-            check.requireAllInShards(
-                    id, calls.collection(), addresses(), old.shards().keySet());
-            removeReplicas();
+            Set<ServerAddress> holders = old.shards().keySet();
+            check.requireAllInShards(id, calls.collection(), inSyncWithOne(holders), holders);
+            removeReplicas(holders);
             return;
         }
         if (!ratio.equals(ShardRatio.DEFAULT)) requireCustomRatioSupport();
         if (old != null) {
             // Scrub first, because that takes a while and the shards still accept deletions.
-            check.requireIntactReplica(id, replicas.getFirst().address());
+            ServerAddress first = replicas.getFirst().address();
+            check.requireIntactReplica(id, first);
+            VolumeInfo info = calls.replicaInfo(first);
+            // A deletion that was in flight when an earlier run stopped may have reached only the shards.
+            if (info.readOnlyCanDelete() && info.encodeEpochNanos() == old.encodeEpochNanos())
+                check.replayDeletions(calls.name(), old.shards().keySet(), first, Long.MAX_VALUE);
             check.requireAllInReplica(
                     id,
                     calls.collection(),
@@ -79,20 +87,26 @@ public final class VolumeEncoding {
                     old.shards().keySet());
         }
         EncodingPlan plan = EncodingPlan.of(cluster, id, ratio);
+        // The source passes deletions on to the shards, which only a Kelp server that keeps some of them can do.
+        boolean keepsDeleting = plan.result().on(plan.source()) != 0
+                && new EncodingCalls(context.channels())
+                        .firstForeign(participants(plan))
+                        .isEmpty();
+        Set<ServerAddress> holders = plan.result().shards().keySet();
         boolean encoded = false;
         try {
-            for (VolumeReplica replica : replicas) calls.markReadOnly(replica.address());
-            reconcileReplicas();
+            closeReplicas(keepsDeleting);
+            reconcileReplicas(keepsDeleting);
             context.requireLock();
             // Delete any old shards, including unmounted leftovers from interrupted runs.
             for (StorageServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
             encode(plan);
-            verifyShards(plan.source());
+            verifyShards(plan.source(), holders);
             encoded = true;
         } finally {
             if (!encoded) rollBack();
         }
-        removeReplicas();
+        removeReplicas(holders);
         context.progress().accept("the shards of volume " + id + " tolerate the loss of " + plan.after());
     }
 
@@ -100,9 +114,45 @@ public final class VolumeEncoding {
         return replicas.stream().map(VolumeReplica::address).toList();
     }
 
-    private void removeReplicas() throws StepFailedException {
+    private Set<ServerAddress> participants(EncodingPlan plan) {
+        Set<ServerAddress> servers = new HashSet<>(addresses());
+        servers.addAll(plan.result().shards().keySet());
+        return servers;
+    }
+
+    private void closeReplicas(boolean keepsDeleting) throws StepFailedException {
+        for (ServerAddress replica : addresses()) {
+            if (keepsDeleting) calls.markDeletable(replica);
+            else calls.markReadOnly(replica);
+        }
+    }
+
+    /**
+     * Returns the replicas to compare with the shards. Replicas with equal data may differ in the lengths of their
+     * records, so only the one that matches the shards' lengths can be compared.
+     */
+    private List<ServerAddress> inSyncWithOne(Set<ServerAddress> holders) throws StepFailedException {
+        if (replicas.size() == 1
+                || !new ReplicaReconciler(context.channels(), context.random())
+                        .reconcile(id, addresses(), ReplicaReconciler.Mode.COMPARE)
+                        .equal()) return addresses();
+        for (ServerAddress replica : addresses()) {
+            if (check.hasOnlyFilesOfShards(
+                    calls.name(), replica, holders.iterator().next())) return List.of(replica);
+        }
+        return addresses();
+    }
+
+    /** Deletes the replicas on shard holders last, because these servers pass deletions on to the shards. */
+    private void removeReplicas(Set<ServerAddress> holders) throws StepFailedException {
         context.requireLock();
-        for (VolumeReplica replica : replicas) calls.deleteReplica(replica.address());
+        if (addresses().stream().noneMatch(holders::contains)) closeReplicas(false);
+        for (ServerAddress replica : addresses().stream()
+                .sorted(Comparator.comparing(holders::contains))
+                .toList()) {
+            check.deleteFromShards(calls.name(), replica, holders);
+            calls.deleteReplica(replica);
+        }
         context.progress().accept("volume " + id + " is now erasure-coded");
     }
 
@@ -111,19 +161,26 @@ public final class VolumeEncoding {
      * volumes with 10 data shards.
      */
     private void requireCustomRatioSupport() throws StepFailedException {
-        EncodingCalls encodings = new EncodingCalls(context.channels());
-        for (StorageServer server : cluster.servers()) {
-            if (encodings.list(server.address()).isPresent()) continue;
-            throw new StepFailedException(server + " is not a Kelp server and supports only the " + ShardRatio.DEFAULT
-                    + " ratio; replace it, or use that ratio for volume " + id);
-        }
+        Optional<ServerAddress> foreign = new EncodingCalls(context.channels())
+                .firstForeign(
+                        cluster.servers().stream().map(StorageServer::address).toList());
+        if (foreign.isEmpty()) return;
+        throw new StepFailedException(foreign.get().http() + " is not a Kelp server and supports only the "
+                + ShardRatio.DEFAULT + " ratio; replace it, or use that ratio for volume " + id);
     }
 
     /** Reconciles the replicas before encoding, so that the shards include files that exist in only one replica. */
-    private void reconcileReplicas() throws StepFailedException {
+    private void reconcileReplicas(boolean keepsDeleting) throws StepFailedException {
         ReplicaReconciler reconciler = new ReplicaReconciler(context.channels(), context.random());
         List<ServerAddress> addresses = addresses();
         if (reconciler.reconcile(id, addresses, ReplicaReconciler.Mode.COMPARE).equal()) return;
+        if (keepsDeleting) {
+            // The difference may be a deletion in flight.
+            closeReplicas(false);
+            reconcileReplicas(false);
+            closeReplicas(true);
+            return;
+        }
         // Temporarily make the replicas writable, so that missing files can be copied to them.
         for (ServerAddress replica : addresses) calls.markWritable(replica);
         context.progress()
@@ -143,7 +200,11 @@ public final class VolumeEncoding {
         context.progress().accept("volume " + id + ": generated shards on " + plan.source());
         int localShards = ratio.allBits()
                 & ~plan.moves().stream().mapToInt(move -> 1 << move.shard()).sum();
-        if (localShards != 0) calls.mountShards(plan.source(), localShards);
+        if (localShards != 0) {
+            calls.mountShards(plan.source(), localShards);
+            // Later deletions are passed on by the source, and the moves copy its journal.
+            check.deleteFromShards(calls.name(), plan.source(), List.of(plan.source()));
+        }
         new ShardMoves(context, calls).apply(plan.moves());
         context.await(
                 "all mounted shards of volume " + id,
@@ -156,23 +217,12 @@ public final class VolumeEncoding {
      *
      * @throws StepFailedException if a file is missing or corrupt, in which case the replicas are kept
      */
-    private void verifyShards(ServerAddress source) throws StepFailedException {
-        long files = new VolumeDigests(context.channels(), context.random())
-                .of(id, source)
-                .files();
-        VolumeShards volume = context.master().cluster().ecVolumes().get(id);
-        if (volume == null) throw new StepFailedException("the master no longer lists the shards of volume " + id);
-        // Prefer a server that had no replica, so that the scrub also verifies a copied index.
-        ServerAddress reader = volume.shards().keySet().stream()
-                .filter(server ->
-                        replicas.stream().noneMatch(replica -> replica.address().equals(server)))
-                .findFirst()
-                .orElse(source);
-        ScrubEcVolumeResponse found = calls.scrub(reader);
-        if (found.getBrokenVolumeIdsCount() > 0 || found.getTotalFiles() != files) {
-            throw new StepFailedException("shard verification failed for volume " + id + ": read "
-                    + found.getTotalFiles() + " of " + files + " files: " + String.join("; ", found.getDetailsList()));
-        }
+    private void verifyShards(ServerAddress source, Set<ServerAddress> holders) throws StepFailedException {
+        // Prefer a reader that had no replica, so that the scrub also verifies a copied index.
+        List<ServerAddress> readerFirst = holders.stream()
+                .sorted(Comparator.comparing(addresses()::contains))
+                .toList();
+        long files = check.requireAllInShards(id, calls.collection(), List.of(source), readerFirst);
         context.progress().accept("volume " + id + ": verified all " + files + " files in the shards");
     }
 
@@ -183,7 +233,11 @@ public final class VolumeEncoding {
     private void rollBack() {
         try {
             context.requireLock();
-            for (StorageServer server : cluster.servers()) calls.deleteShards(server.address(), EcCalls.ANY_SHARD);
+            // Servers with a replica go last, because they pass deletions on to the other shards.
+            for (ServerAddress server : cluster.servers().stream()
+                    .map(StorageServer::address)
+                    .sorted(Comparator.comparing(addresses()::contains))
+                    .toList()) calls.deleteShards(server, EcCalls.ANY_SHARD);
             for (VolumeReplica replica : replicas) {
                 if (!replica.info().getReadOnly()) calls.markWritable(replica.address());
             }

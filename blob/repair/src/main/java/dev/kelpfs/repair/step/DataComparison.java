@@ -4,7 +4,6 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.repair.step.ReplicaDifferences.Row;
 import dev.kelpfs.rpc.GrpcStatusText;
-import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.needle.NeedleChecksum;
 import dev.kelpfs.wire.kelp.ChecksumsRequest;
 import dev.kelpfs.wire.kelp.ChecksumsResponse;
@@ -20,7 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds files that have the same length but different content in two replicas, which happens when an overwrite reaches
+ * Finds files that have different content in two replicas, which happens when an overwrite reaches
  * only one replica. Per-file checksums are fetched only for the file groups whose hashes differ. Thread-safe.
  */
 record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId volume) {
@@ -45,9 +44,8 @@ record DataComparison(VolumeServers servers, VolumeDigests digests, VolumeId vol
             files(second, group).forEach((key, inSecond) -> {
                 File inFirst = files.get(key);
                 if (inFirst == null) return;
-                boolean differs = IndexEntry.bodyBytes(inFirst.entry) == IndexEntry.bodyBytes(inSecond.entry)
-                        // Compare in both directions, because either record may use the legacy checksum format.
-                        && !NeedleChecksum.matches(inFirst.checksum, inSecond.checksum)
+                // Compare in both directions, because either record may use the legacy checksum format.
+                boolean differs = !NeedleChecksum.matches(inFirst.checksum, inSecond.checksum)
                         && !NeedleChecksum.matches(inSecond.checksum, inFirst.checksum);
                 if (differs) found.add(new Row(key, inFirst.entry, inSecond.entry));
             });

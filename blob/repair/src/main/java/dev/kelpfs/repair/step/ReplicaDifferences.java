@@ -64,6 +64,11 @@ record ReplicaDifferences(List<Row> missing, List<Row> deleted, List<Row> change
         if (rows.size() < MAX_ROWS) rows.add(row);
     }
 
+    /** Returns a copy with only the given changed files. */
+    ReplicaDifferences withChanged(List<Row> rows) {
+        return new ReplicaDifferences(missing, deleted, rows, removed, unclear);
+    }
+
     boolean isEmpty() {
         return missing.isEmpty() && deleted.isEmpty() && changed.isEmpty() && removed.isEmpty() && unclear == 0;
     }

@@ -10,6 +10,7 @@ import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.wire.volume.BatchDeleteRequest;
 import dev.kelpfs.wire.volume.DeleteResult;
 import dev.kelpfs.wire.volume.ReadNeedleMetaRequest;
+import dev.kelpfs.wire.volume.ReadNeedleMetaResponse;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,6 +83,27 @@ public final class ReplicaFiles {
      * @param entry the file's index entry
      */
     long storedNanos(VolumeId volume, long keyBits, long entry, ServerAddress server) throws StepFailedException {
+        return metadata(volume, keyBits, entry, server).getAppendAtNs();
+    }
+
+    /**
+     * Filters rows of different lengths down to the files whose data differs. Servers of earlier releases stored the same
+     * file with and without an empty name and type.
+     */
+    List<Row> withOtherData(VolumeId volume, List<Row> rows, ServerAddress first, ServerAddress second)
+            throws StepFailedException {
+        List<Row> different = new ArrayList<>();
+        for (Row row : rows) {
+            ReadNeedleMetaResponse one = metadata(volume, row.keyBits(), row.first(), first);
+            ReadNeedleMetaResponse other = metadata(volume, row.keyBits(), row.second(), second);
+            if (one.getCrc() == 0 || one.getCrc() != other.getCrc() || one.getCookie() != other.getCookie())
+                different.add(row);
+        }
+        return different;
+    }
+
+    private ReadNeedleMetaResponse metadata(VolumeId volume, long keyBits, long entry, ServerAddress server)
+            throws StepFailedException {
         ReadNeedleMetaRequest request = ReadNeedleMetaRequest.newBuilder()
                 .setVolumeId(volume.bits())
                 .setNeedleId(keyBits)
@@ -89,11 +111,10 @@ public final class ReplicaFiles {
                 .setSize(IndexEntry.bodyBytes(entry))
                 .build();
         return servers.invoke(
-                        "report the timestamp of file " + volume + "," + new NeedleKey(keyBits),
-                        server,
-                        VolumeServers.FILE_TIMEOUT,
-                        stub -> stub.readNeedleMeta(request))
-                .getAppendAtNs();
+                "report the timestamp of file " + volume + "," + new NeedleKey(keyBits),
+                server,
+                VolumeServers.FILE_TIMEOUT,
+                stub -> stub.readNeedleMeta(request));
     }
 
     /**

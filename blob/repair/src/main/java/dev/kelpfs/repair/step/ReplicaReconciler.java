@@ -79,14 +79,15 @@ public final class ReplicaReconciler {
             }
             boolean sameLengths =
                     found.stream().map(VolumeDigest::hash).distinct().count() == 1;
-            List<String> now =
-                    sameLengths ? reconcileOverwrites(volume, replicas, mode) : reconcilePairs(volume, replicas, mode);
+            List<String> now = new ArrayList<>();
+            boolean sameKeys = sameLengths || reconcilePairs(volume, replicas, mode, now);
+            if (sameKeys) now.addAll(reconcileOverwrites(volume, replicas, mode));
             done.addAll(now);
-            if (sameLengths && now.isEmpty() && haveEqualData(volume, replicas)) {
+            if (sameKeys && now.isEmpty() && haveEqualData(volume, replicas)) {
                 return new Result(
                         true,
                         "volume " + volume + ": all " + found.size()
-                                + " replicas have identical data; some checksums are stored in a legacy format");
+                                + " replicas have identical data; some records are stored in a legacy format");
             }
             if (mode == Mode.COMPARE || now.isEmpty() || round == MAX_ROUNDS) {
                 return new Result(
@@ -123,7 +124,8 @@ public final class ReplicaReconciler {
         try (RemoteIndex source = RemoteIndex.fetch(servers, volume, from, random);
                 RemoteIndex target = RemoteIndex.fetch(servers, volume, to, random)) {
             Optional<Tombstones> tombstones = target.tombstones(servers, volume);
-            ReplicaDifferences differences = ReplicaDifferences.between(source.entries(), target.entries(), tombstones);
+            ReplicaDifferences all = ReplicaDifferences.between(source.entries(), target.entries(), tombstones);
+            ReplicaDifferences differences = all.withChanged(files.withOtherData(volume, all.changed(), from, to));
             List<Row> found = new ArrayList<>(differences.missing());
             if (tombstones.isPresent()) {
                 found.addAll(files.storedAfter(
@@ -155,7 +157,7 @@ public final class ReplicaReconciler {
         for (Row row : missingFiles.files()) missingFiles.changes().storeInSecond(row);
     }
 
-    /** Returns the files that have the same length but different data and are newer in the first replica. */
+    /** Returns the files that have different data and are newer in the first replica. */
     private List<Row> newer(VolumeId volume, ServerAddress first, ServerAddress second) throws StepFailedException {
         List<Row> newer = new ArrayList<>();
         for (Row row : new DataComparison(servers, digests, volume).between(first, second)) {
@@ -208,18 +210,26 @@ public final class ReplicaReconciler {
                 .getCompactRevision();
     }
 
-    private List<String> reconcilePairs(VolumeId volume, List<ServerAddress> replicas, Mode mode)
+    /**
+     * Reconciles each pair of replicas.
+     *
+     * @param done receives a description of each difference
+     * @return whether the indexes differ only in the lengths of records that have the same data
+     */
+    private boolean reconcilePairs(VolumeId volume, List<ServerAddress> replicas, Mode mode, List<String> done)
             throws StepFailedException {
-        List<String> done = new ArrayList<>();
+        boolean lengthsDiffer = false;
         for (ServerAddress first : replicas) {
             for (ServerAddress second : replicas) {
-                if (!first.equals(second)) reconcilePair(volume, first, second, mode, done);
+                if (!first.equals(second)) lengthsDiffer |= reconcilePair(volume, first, second, mode, done);
             }
         }
-        return done;
+        return lengthsDiffer && done.isEmpty();
     }
 
-    private void reconcilePair(VolumeId volume, ServerAddress first, ServerAddress second, Mode mode, List<String> done)
+    /** Returns whether the indexes differed. */
+    private boolean reconcilePair(
+            VolumeId volume, ServerAddress first, ServerAddress second, Mode mode, List<String> done)
             throws StepFailedException {
         boolean apply = mode != Mode.COMPARE;
         ReplicaDifferences differences;
@@ -238,7 +248,8 @@ public final class ReplicaReconciler {
                     to.status().getCompactionRevision(),
                     second);
         }
-        if (differences.isEmpty()) return;
+        if (differences.isEmpty()) return false;
+        differences = differences.withChanged(files.withOtherData(volume, differences.changed(), first, second));
         // A file that was rewritten after the vacuum is a missed write, so the tombstone does not apply.
         List<Row> storedAgain = tombstones.isEmpty()
                 ? List.of()
@@ -271,5 +282,6 @@ public final class ReplicaReconciler {
             done.add("kept " + differences.unclear() + " files on " + first + " that " + second
                     + " either lost or deleted before its last vacuum");
         }
+        return true;
     }
 }

@@ -70,13 +70,13 @@ public final class VolumeDigests {
     }
 
     /**
-     * Returns the digests of several replicas. If the file counts and index hashes match, also fetches the data hashes,
+     * Returns the digests of several replicas. If the file counts match, also fetches the data hashes,
      * which may require a server to read every file's checksum. SeaweedFS servers have no data hashes.
      */
     List<VolumeDigest> ofReplicas(VolumeId volume, List<ServerAddress> replicas) throws StepFailedException {
         List<VolumeDigest> found = new ArrayList<>();
         for (ServerAddress replica : replicas) found.add(of(volume, replica));
-        if (!VolumeDigest.areEqual(found)) return found;
+        if (found.stream().map(VolumeDigest::files).distinct().count() > 1) return found;
         for (int i = 0; i < found.size(); i++) {
             if (found.get(i).dataHash().isPresent()) continue;
             Optional<VolumeDigestMessage> complete = message(volume, replicas.get(i), true);

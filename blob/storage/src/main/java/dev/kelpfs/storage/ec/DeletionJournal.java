@@ -1,6 +1,7 @@
 package dev.kelpfs.storage.ec;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.kelpfs.core.VolumeDigest;
 import dev.kelpfs.disk.DeviceErrorException;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
@@ -15,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the deletions in an erasure-coded volume since it was encoded, as a file of 8-byte keys next to the shards.
@@ -36,6 +38,13 @@ final class DeletionJournal {
     @GuardedBy("this")
     private boolean needsResync;
 
+    @GuardedBy("this")
+    private long digest;
+
+    /** The keys that {@link #takeNew} has not returned yet; null before its first call, when that is all of them. */
+    @GuardedBy("this")
+    private @Nullable LongSet untaken;
+
     DeletionJournal(Disk disk) {
         this.disk = disk;
     }
@@ -48,10 +57,35 @@ final class DeletionJournal {
     synchronized void join(Path own, Collection<Path> found) throws IOException {
         if (written.contains(own) && disk.exists(own)) return;
         for (Path path : found) {
-            for (long key : read(disk, path)) keys.add(key);
+            for (long key : read(disk, path)) remember(key);
         }
         written.add(own);
         writeAll(this::appendMissingKeys);
+    }
+
+    @GuardedBy("this")
+    private boolean remember(long key) {
+        if (!keys.add(key)) return false;
+        digest ^= VolumeDigest.ofFile(key, 0);
+        if (untaken != null) untaken.add(key);
+        return true;
+    }
+
+    /** Returns a hash of the keys that does not depend on their order. */
+    synchronized long digest() {
+        return digest;
+    }
+
+    /** Returns the keys added since the last call. */
+    synchronized long[] takeNew() {
+        long[] added = (untaken == null ? keys : untaken).toArray();
+        untaken = new LongSet();
+        return added;
+    }
+
+    /** Makes the next {@link #takeNew} return all keys. */
+    synchronized void retakeAll() {
+        untaken = null;
     }
 
     synchronized boolean contains(long keyBits) {
@@ -76,7 +110,7 @@ final class DeletionJournal {
     synchronized int add(long[] deleted) throws IOException {
         List<Long> fresh = new ArrayList<>();
         for (long key : deleted) {
-            if (keys.add(key)) fresh.add(key);
+            if (remember(key)) fresh.add(key);
         }
         if (needsResync) {
             writeAll(this::appendMissingKeys);

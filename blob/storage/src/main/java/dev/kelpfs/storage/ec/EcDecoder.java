@@ -127,16 +127,18 @@ final class EcDecoder {
                 throw new IOException("decoded " + plain + " is corrupt: "
                         + plain.readOnly().writeRejection().orElse(""));
             }
-            for (long key : volume.deletedKeys()) {
-                DeleteResult result = plain.delete(new NeedleKey(key), Optional.empty(), Durability.PROCESS_DEATH);
-                if (!(result instanceof DeleteResult.Deleted || result instanceof DeleteResult.NotFound)) {
-                    throw new IOException(
-                            "failed to delete key " + Long.toHexString(key) + " from decoded " + plain + ": " + result);
-                }
-            }
+            for (long key : volume.deletedKeys()) delete(plain, key);
             verify(plain);
         } finally {
             plain.unmount(true);
+        }
+    }
+
+    static void delete(Volume plain, long key) throws IOException {
+        DeleteResult result = plain.delete(new NeedleKey(key), Optional.empty(), Durability.PROCESS_DEATH);
+        if (!(result instanceof DeleteResult.Deleted || result instanceof DeleteResult.NotFound)) {
+            throw new IOException(
+                    "failed to delete key " + Long.toHexString(key) + " from decoded " + plain + ": " + result);
         }
     }
 

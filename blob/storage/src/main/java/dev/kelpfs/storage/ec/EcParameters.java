@@ -20,10 +20,16 @@ import java.util.Collection;
  * @param datBytes length of the data file at encoding time; 0 if unknown
  * @param encodeEpochNanos identifies the encoder run; 0 if unknown
  * @param expireAtEpochSeconds when the volume expires; 0 for never
+ * @param replication the replication of the volume that was encoded; empty if unknown
  */
 public record EcParameters(
-        ShardRatio ratio, RecordVersion version, long datBytes, long encodeEpochNanos, long expireAtEpochSeconds) {
-    private static final EcParameters UNKNOWN = new EcParameters(ShardRatio.DEFAULT, RecordVersion.V3, 0, 0, 0);
+        ShardRatio ratio,
+        RecordVersion version,
+        long datBytes,
+        long encodeEpochNanos,
+        long expireAtEpochSeconds,
+        String replication) {
+    private static final EcParameters UNKNOWN = new EcParameters(ShardRatio.DEFAULT, RecordVersion.V3, 0, 0, 0, "");
 
     /** Reads the first info file that exists and is not empty. */
     static EcParameters read(Disk disk, Collection<Path> files) throws IOException {
@@ -47,7 +53,8 @@ public record EcParameters(
                 records,
                 info.datFileBytes(),
                 coding == null ? 0 : coding.encodeEpochNanos(),
-                info.expireAtEpochSeconds());
+                info.expireAtEpochSeconds(),
+                info.replication());
     }
 
     boolean isExpired(long nowEpochSeconds) {

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Copies an erasure-coded volume's files from another server into one directory. Shards are verified against the
@@ -21,6 +22,8 @@ import java.util.Optional;
  */
 final class EcReceiver {
     private static final int MAX_SMALL_BYTES = 64 << 20;
+
+    private static final AtomicLong FETCHES = new AtomicLong();
 
     private final Disk disk;
     private final EcFiles files;
@@ -43,6 +46,8 @@ final class EcReceiver {
         VolumeInfo info = VolumeInfoFile.parse(content.get(), files.vif());
         CodingInfo coding = info.coding();
         if (plain.isPresent() && coding != null) {
+            // A writable replica that names an encoder run is taken for its successor.
+            if (plain.get().readOnly().isWritable()) plain.get().markReadOnly(true, true);
             plain.get().markEncoded(coding, info.datFileBytes());
         } else if (plain.isEmpty()) {
             VolumeInfoFile.write(disk, files.vif(), info.withReadOnly(false, false, info.expireAtEpochSeconds()));
@@ -69,13 +74,10 @@ final class EcReceiver {
         return deleted;
     }
 
-    /** Returns the id of the encoder run that generated the source's shards, or 0 if unknown. */
-    long encodeEpochNanos() throws IOException {
+    /** Returns the source's volume info, which names the encoder run that generated its shards. */
+    VolumeInfo sourceInfo() throws IOException {
         Optional<byte[]> content = fetchSmallFile(".vif");
-        CodingInfo coding = content.isEmpty()
-                ? null
-                : VolumeInfoFile.parse(content.get(), files.vif()).coding();
-        return coding == null ? 0 : coding.encodeEpochNanos();
+        return content.isEmpty() ? VolumeInfo.NONE : VolumeInfoFile.parse(content.get(), files.vif());
     }
 
     void checksums() throws IOException {
@@ -120,10 +122,8 @@ final class EcReceiver {
     }
 
     private Optional<byte[]> fetchSmallFile(String suffix) throws IOException {
-        // Include the thread id in the temp file name, because journals from several servers may be received
-        // concurrently.
-        Path staged = EcFiles.staged(files.data()
-                .resolve(files.name() + suffix + "." + Thread.currentThread().threadId()));
+        // The name must be unique, because files from several servers may be received concurrently.
+        Path staged = EcFiles.staged(files.data().resolve(files.name() + suffix + "." + FETCHES.incrementAndGet()));
         if (!stage(suffix, staged)) return Optional.empty();
         try (DiskFile file = disk.open(staged, Open.READ)) {
             if (file.size() > MAX_SMALL_BYTES) {

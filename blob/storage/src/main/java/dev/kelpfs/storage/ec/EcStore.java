@@ -1,10 +1,15 @@
 package dev.kelpfs.storage.ec;
 
+import dev.kelpfs.core.CollectionName;
+import dev.kelpfs.core.DiskType;
 import dev.kelpfs.core.EpochNanos;
 import dev.kelpfs.core.ShardRatio;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.disk.Disk;
+import dev.kelpfs.storage.files.CodingInfo;
+import dev.kelpfs.storage.files.VolumeInfo;
 import dev.kelpfs.storage.files.VolumeName;
+import dev.kelpfs.storage.throttle.ByteRateLimiter;
 import dev.kelpfs.storage.volume.Volume;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -39,6 +44,8 @@ public final class EcStore implements AutoCloseable {
 
     /** Modified only while holding {@code this}; readable by any thread. */
     private final ConcurrentHashMap<VolumeId, EcVolume> mounted = new ConcurrentHashMap<>();
+
+    private final Set<VolumeId> encoding = ConcurrentHashMap.newKeySet();
 
     public EcStore(EcEnvironment environment, List<EcDirectory> directories) {
         this.environment = environment;
@@ -214,14 +221,31 @@ public final class EcStore implements AutoCloseable {
      * @throws IOException on a disk error or cancellation; all shards are then deleted
      */
     public void encode(Volume volume, ShardRatio ratio, BooleanSupplier cancelled) throws IOException {
+        if (!encoding.add(volume.id())) throw new IOException(volume + " is already being encoded");
+        try {
+            encodeExclusively(volume, ratio, cancelled);
+        } finally {
+            encoding.remove(volume.id());
+        }
+    }
+
+    private void encodeExclusively(Volume volume, ShardRatio ratio, BooleanSupplier cancelled) throws IOException {
+        if (volume.readOnly().isWritable()) throw new IOException(volume + " is writable; mark it read-only first");
         VolumeName name = volume.files().name();
+        long earlier = search.parameters(name).encodeEpochNanos();
         remove(name, -1);
         EcDirectory main = directories.stream()
                 .filter(directory -> directory.data().equals(volume.files().dataDirectory()))
                 .findFirst()
                 .orElseThrow();
         Map<Integer, EcFiles> shards = shardDirectories.places(name, main.data(), ratio.allBits());
-        long now = epochNanos();
+        // Runs are ordered by this id, whatever the clocks say.
+        long now = Math.max(epochNanos(), earlier + 1);
+        // Otherwise, after a crash, the new shards would be taken for those of the run that the info file still names.
+        if (earlier != 0)
+            volume.markEncoded(
+                    new CodingInfo(ratio.data(), ratio.parity(), now),
+                    volume.stats().datBytes());
         boolean done = false;
         try {
             new EcEncoder(environment.disk(), environment.blocks(), ratio, cancelled)
@@ -245,8 +269,9 @@ public final class EcStore implements AutoCloseable {
             Set<EcFileKind> kinds,
             OptionalInt diskId,
             Optional<Volume> plain,
-            EcFileSource source)
+            EcFileSource remote)
             throws IOException {
+        EcFileSource source = ofOneRun(name, kinds, remote);
         EcDirectory directory =
                 diskId.isPresent() ? directories.get(diskId.getAsInt()) : search.directoryForNewShards(name);
         Map<EcDirectory, Integer> shards = new HashMap<>(
@@ -283,6 +308,39 @@ public final class EcStore implements AutoCloseable {
     }
 
     /**
+     * Makes sure that the files of different encoder runs are never combined. Local shards of an earlier run are deleted
+     * if the source's volume info is to replace theirs.
+     *
+     * @return a source that fails if the server has moved on to another run
+     * @throws IOException if the local shards are of another run and must be kept
+     */
+    private EcFileSource ofOneRun(VolumeName name, Set<EcFileKind> kinds, EcFileSource source) throws IOException {
+        long theirs = receiveInfo(name, source).encodeEpochNanos();
+        long ours = search.parameters(name).encodeEpochNanos();
+        if (theirs == 0) return source;
+        if (ours != 0 && ours != theirs) {
+            if (ours > theirs || !kinds.contains(EcFileKind.INFO)) {
+                throw new IOException("the source's shards are from encoder run " + theirs
+                        + ", but this server has files of run " + ours);
+            }
+            remove(name, -1);
+        }
+        return (suffix, target) -> {
+            boolean exists = source.copy(suffix, target);
+            if (receiveInfo(name, source).encodeEpochNanos() == theirs) return exists;
+            environment.disk().delete(target);
+            throw new IOException("the source's shards were deleted or replaced during the copy");
+        };
+    }
+
+    /** Fetches another server's volume info without keeping it. */
+    public VolumeInfo receiveInfo(VolumeName name, EcFileSource source) throws IOException {
+        return new EcReceiver(
+                        environment.disk(), search.directoryForNewShards(name).files(name), source)
+                .sourceInfo();
+    }
+
+    /**
      * Merges another server's deletions into a volume, unless the volume has been unmounted in the meantime. Deletions
      * from a different encoder run are ignored, because a file may have been stored again between the runs.
      *
@@ -296,7 +354,7 @@ public final class EcStore implements AutoCloseable {
                 .toArray();
         if (keys.length == 0) return;
         long ours = volume.parameters().encodeEpochNanos();
-        long theirs = receiver.encodeEpochNanos();
+        long theirs = receiver.sourceInfo().encodeEpochNanos();
         if (ours != 0 && theirs != 0 && ours != theirs) return;
         synchronized (this) {
             if (mounted.get(volume.id()) == volume) volume.delete(keys);
@@ -368,6 +426,16 @@ public final class EcStore implements AutoCloseable {
         return new EcDecoder(volume, source, directoryWithMostShards(volume), cancelled).decode();
     }
 
+    /** Returns a decoder that leaves out the deleted files. */
+    public CompactDecoder compactDecoder(EcVolume volume, ShardSource source, ByteRateLimiter limiter) {
+        return new CompactDecoder(environment, volume, source, limiter);
+    }
+
+    /** Returns the type of the disk that holds most of a volume's local shards. */
+    public DiskType diskType(EcVolume volume) {
+        return directoryWithMostShards(volume).diskType();
+    }
+
     private EcDirectory directoryWithMostShards(EcVolume volume) {
         return directories.stream()
                 .max(Comparator.comparingInt(directory -> report(volume, directory)
@@ -387,6 +455,19 @@ public final class EcStore implements AutoCloseable {
     public synchronized void remove(VolumeName name, int shardBits) throws IOException {
         unmount(name.id(), shardBits);
         new EcRemoval(environment.disk(), directories).remove(name, shardBits);
+    }
+
+    /** Deletes the shards of a collection, mounted or not, and returns the ids of their volumes. */
+    public synchronized List<VolumeId> removeCollection(CollectionName collection) throws IOException {
+        List<VolumeId> removed = new ArrayList<>();
+        for (VolumeName name : search.names()) {
+            if (!name.collection().equals(collection)) continue;
+            // The mounted volume with this id may belong to another collection.
+            if (volume(name.id()).filter(volume -> volume.name().equals(name)).isPresent()) unmount(name.id(), -1);
+            new EcRemoval(environment.disk(), directories).remove(name, -1);
+            removed.add(name.id());
+        }
+        return removed;
     }
 
     /**

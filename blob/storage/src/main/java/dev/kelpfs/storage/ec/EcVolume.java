@@ -21,6 +21,8 @@ public final class EcVolume {
     private final StripeLayout layout;
     private final ShardIndex index;
     private final DeletionJournal journal;
+    private final LiveCounter live;
+    private volatile boolean superseded;
     private final Object identity = new Object();
     private final AtomicReferenceArray<@Nullable ShardFile> shards = new AtomicReferenceArray<>(ShardRatio.MAX_SHARDS);
 
@@ -36,6 +38,7 @@ public final class EcVolume {
         this.layout = parameters.layout(shardBytes, blocks);
         this.index = index;
         this.journal = journal;
+        this.live = new LiveCounter(index, journal, parameters.version());
     }
 
     public VolumeId id() {
@@ -101,6 +104,33 @@ public final class EcVolume {
     /** Returns the keys deleted since encoding, as known to this server. */
     public long[] deletedKeys() {
         return journal.keys();
+    }
+
+    /**
+     * The files that are not deleted.
+     *
+     * @param bytes the total length of their records
+     */
+    public record Live(long files, long bytes) {}
+
+    /** Counts the files that are not deleted; may block. */
+    public Live live() throws IOException {
+        return live.count();
+    }
+
+    /** Returns a hash of the known deletions, for comparison with other servers. */
+    public long deletionsDigest() {
+        return journal.digest();
+    }
+
+    /** Records whether the volume was decoded or encoded again while this server was away, so that these shards are stale. */
+    public void setSuperseded(boolean isSuperseded) {
+        superseded = isSuperseded;
+    }
+
+    /** Returns whether the shards are known to be stale, in which case they must not serve files. */
+    public boolean isSuperseded() {
+        return superseded;
     }
 
     /** Returns the number of files at encoding time. */

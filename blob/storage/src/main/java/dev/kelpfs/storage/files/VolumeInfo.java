@@ -93,4 +93,17 @@ public record VolumeInfo(
     public boolean erasureCoded() {
         return coding != null;
     }
+
+    /** Returns the last encoder run that the volume was the source or the result of, or 0 if there is none. */
+    public long encodeEpochNanos() {
+        return coding == null ? 0 : coding.encodeEpochNanos();
+    }
+
+    /**
+     * Returns whether a regular replica with this info has replaced the shards of an encoder run: it has been part of a
+     * later run, or has become writable after this one.
+     */
+    public boolean supersedes(long run) {
+        return run != 0 && (encodeEpochNanos() > run || (encodeEpochNanos() == run && !readOnly));
+    }
 }

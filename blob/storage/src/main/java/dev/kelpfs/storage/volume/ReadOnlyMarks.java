@@ -52,8 +52,11 @@ final class ReadOnlyMarks {
     }
 
     /** See {@link Volume#markEncoded}. */
-    synchronized void markEncoded(CodingInfo coding, int recordVersion, long datBytes) throws IOException {
-        save(info.withCoding(coding, recordVersion, datBytes, expireAt()));
+    synchronized void markEncoded(CodingInfo coding, int recordVersion, long datBytes, ReplicaPlacement placement)
+            throws IOException {
+        VolumeInfo encoded = info.withCoding(coding, recordVersion, datBytes, expireAt());
+        // Only one shard has the superblock, but every holder must know how much redundancy the volume requires.
+        save(placement.replicaCount() > 1 ? encoded.withReplication(placement.toString()) : encoded);
     }
 
     /** See {@link Volume#saveReplication}. */

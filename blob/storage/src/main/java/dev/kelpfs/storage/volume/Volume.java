@@ -453,7 +453,7 @@ public final class Volume {
      * @param datBytes length of the data file that the shards were generated from
      */
     public void markEncoded(CodingInfo coding, long datBytes) throws IOException {
-        marks.markEncoded(coding, version.number(), datBytes);
+        marks.markEncoded(coding, version.number(), datBytes, placement);
     }
 
     /** Sets whether the free space on the volume's disk is below the configured minimum. */

@@ -2,23 +2,32 @@ package dev.kelpfs.volume.admin;
 
 import dev.kelpfs.core.Cookie;
 import dev.kelpfs.core.FileId;
+import dev.kelpfs.core.NeedleKey;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.storage.Store;
+import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.needle.NeedleMetadata;
 import dev.kelpfs.storage.volume.DeleteResult;
 import dev.kelpfs.storage.volume.Durability;
 import dev.kelpfs.storage.volume.FindResult;
 import dev.kelpfs.storage.volume.FoundNeedle;
 import dev.kelpfs.storage.volume.Volume;
+import dev.kelpfs.volume.ec.DeletedElsewhereException;
 import dev.kelpfs.volume.ec.ErasureCodedVolume;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
 import dev.kelpfs.wire.volume.BatchDeleteRequest;
 import dev.kelpfs.wire.volume.BatchDeleteResponse;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
- * Deletes a batch of files on this server only, returning one result per file in request order.
+ * Deletes a batch of files on this server, returning one result per file in request order. Deletions from shards are
+ * recorded on all their servers, once per volume.
  *
  * <p>Source: docs/protocol/volume-server.md, Batch deletes.
  */
@@ -36,20 +45,40 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
         }
     }
 
+    /** The deletions from one volume's shards, and their positions in the response. */
+    private record ShardDeletions(ErasureCodedVolume volume, List<NeedleKey> keys, List<Integer> positions) {}
+
     BatchDeleteResponse delete(BatchDeleteRequest request) {
         BatchDeleteResponse.Builder response = BatchDeleteResponse.newBuilder();
+        Map<EcVolume, ShardDeletions> pending = new LinkedHashMap<>();
         for (String text : request.getFileIdsList()) {
-            Outcome outcome = delete(text, !request.getSkipCookieCheck());
+            Outcome outcome = delete(text, !request.getSkipCookieCheck(), (volume, key) -> {
+                ShardDeletions deletions = pending.computeIfAbsent(
+                        volume.local(), _ -> new ShardDeletions(volume, new ArrayList<>(), new ArrayList<>()));
+                deletions.keys.add(key);
+                deletions.positions.add(response.getResultsCount());
+            });
             response.addResults(dev.kelpfs.wire.volume.DeleteResult.newBuilder()
                     .setFileId(text)
                     .setStatus(outcome.status)
                     .setError(outcome.error)
                     .setSize(outcome.bodyBytes));
         }
+        for (ShardDeletions deletions : pending.values()) {
+            try {
+                deletions.volume.delete(deletions.keys);
+            } catch (IOException e) {
+                for (int position : deletions.positions)
+                    response.getResultsBuilder(position)
+                            .setStatus(500)
+                            .setError(String.valueOf(e.getMessage()))
+                            .clearSize();
+            }
+        }
         return response.build();
     }
 
-    private Outcome delete(String text, boolean checkCookie) {
+    private Outcome delete(String text, boolean checkCookie, BiConsumer<ErasureCodedVolume, NeedleKey> deleteLater) {
         int comma = text.indexOf(',');
         if (comma < 0) return Outcome.failed(400, "Wrong fid format.");
         FileId id;
@@ -64,26 +93,49 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
             return Outcome.failed(checkCookie ? 404 : 500, "volume " + id.volume() + " not found");
         }
         try {
-            if (shards.isPresent()) return delete(shards.get(), id, checkCookie);
-            return checkCookie ? deleteChecked(volume.get(), id) : delete(volume.get(), id, Optional.empty());
+            if (shards.isPresent()) return delete(shards.get(), id, checkCookie, deleteLater);
+            Outcome outcome =
+                    checkCookie ? deleteChecked(volume.get(), id) : delete(volume.get(), id, Optional.empty());
+            FindResult now = volume.get().find(id.key());
+            if (now instanceof FindResult.Hit hit) hit.close();
+            else if (outcome.error.isEmpty() || now instanceof FindResult.Deleted)
+                ecVolumes
+                        .alsoHolding(volume.get(), id.key())
+                        .ifPresent(encoded -> deleteLater.accept(encoded, id.key()));
+            return outcome;
         } catch (IOException e) {
             return Outcome.failed(500, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Outcome delete(ErasureCodedVolume volume, FileId id, boolean checkCookie) throws IOException {
+    private static Outcome delete(
+            ErasureCodedVolume volume,
+            FileId id,
+            boolean checkCookie,
+            BiConsumer<ErasureCodedVolume, NeedleKey> deleteLater)
+            throws IOException {
+        Outcome missing =
+                checkCookie ? Outcome.failed(404, "needle " + id.key() + " not found") : new Outcome(304, "", 0);
         Optional<FoundNeedle> found = volume.find(id.key());
         if (found.isEmpty()) {
-            volume.resendDeletion(id.key());
-            return checkCookie ? Outcome.failed(404, "needle " + id.key() + " not found") : new Outcome(304, "", 0);
+            // An earlier attempt may not have reached the other servers.
+            if (volume.local().isDeleted(id.key().bits())) deleteLater.accept(volume, id.key());
+            return missing;
         }
         int bytes = found.get().bodyBytes();
         if (checkCookie) {
-            NeedleMetadata record = found.get().readMetadataToDelete();
+            NeedleMetadata record;
+            try {
+                record = found.get().readMetadataToDelete();
+            } catch (DeletedElsewhereException e) {
+                // Clients send the batch to all shard holders at once.
+                deleteLater.accept(volume, id.key());
+                return missing;
+            }
             if (!record.hasCookie(id.cookie())) return Outcome.failed(400, "File Random Cookie does not match.");
             if (record.isManifest()) return Outcome.failed(406, "ChunkManifest: not allowed in batch delete mode.");
         }
-        volume.delete(id.key());
+        deleteLater.accept(volume, id.key());
         return new Outcome(bytes == 0 ? 304 : 202, "", bytes);
     }
 
@@ -97,8 +149,8 @@ public record BatchDeletes(Store store, ErasureCodedVolumes ecVolumes) {
 
     private static Outcome deleteChecked(Volume volume, FileId id) throws IOException {
         return switch (volume.find(id.key())) {
-            case FindResult.Missing _, FindResult.Unmounted _ ->
-                Outcome.failed(404, "needle " + id.key() + " not found");
+            case FindResult.Unmounted _ -> Outcome.failed(500, "volume " + volume.id() + " was unmounted concurrently");
+            case FindResult.Missing _ -> Outcome.failed(404, "needle " + id.key() + " not found");
             case FindResult.Deleted _ -> Outcome.failed(404, "needle " + id.key() + " already deleted");
             case FindResult.Hit(var needle) -> deleteChecked(volume, id, needle);
         };

@@ -36,7 +36,9 @@ public final class MaintenanceInterceptor implements ServerInterceptor {
             "ReceiveFile",
             "WriteNeedleBlob",
             "VolumeEcBlobDelete",
-            "Encode");
+            "Encode",
+            "Decode",
+            "Delete");
 
     private final MaintenanceState state;
 

@@ -71,7 +71,15 @@ record SourceFile(DiskFile file, long bytes, long modifiedEpochSeconds, AutoClos
 
     private static SourceFile ofErasureCoded(Store store, Disk disk, VolumeName name, String suffix)
             throws IOException {
-        return onDisk(disk, store.file(name, suffix).orElseThrow(() -> new NoSuchFileException(name + suffix)));
+        // A regular replica on another disk has an info file too, which may name an earlier encoder run.
+        Optional<Path> besideShards = store.file(name, ".ecx")
+                .map(index -> index.resolveSibling(name + suffix))
+                .filter(path -> suffix.equals(".vif") && disk.exists(path));
+        return onDisk(
+                disk,
+                besideShards
+                        .or(() -> store.file(name, suffix))
+                        .orElseThrow(() -> new NoSuchFileException(name + suffix)));
     }
 
     private static SourceFile ofMounted(Store store, Disk disk, VolumeId id, CopyFileRequest request)

@@ -10,12 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Deletes files from erasure-coded volumes. The deletion is sent to every shard holder and acknowledged once at least
  * one other server has recorded it durably. Servers that were down fetch missed deletions later ({@link JournalSync}).
+ * While the volume also has regular replicas, all of them must apply the deletion too.
  * Thread-safe; methods block.
  */
 final class EcDeletions {
@@ -23,58 +26,47 @@ final class EcDeletions {
 
     private final ShardCalls calls;
     private final ShardLocations locations;
-    private final Predicate<VolumeId> hasPlainReplicas;
+    private final LocalCopies local;
+    private final ReplicaLookup replicas;
     private final Supplier<String> self;
 
     /**
-     * Volumes that a master has confirmed to have no regular (non-EC) replicas. This cannot change while their shards
-     * are mounted here.
+     * True for volumes that a master has confirmed to have no regular replicas. A decode invalidates the entry on every
+     * shard holder once its replicas exist, and then copies the journals to them.
      */
-    private final Set<VolumeId> sealed = ConcurrentHashMap.newKeySet();
+    private final Map<VolumeId, AtomicBoolean> sealed = new ConcurrentHashMap<>();
 
-    /**
-     * Creates the deleter.
-     *
-     * @param hasPlainReplicas asks a master whether the volume still has regular (non-EC) replicas; returns true if no
-     *     master responds
-     */
     EcDeletions(
-            ShardCalls calls, ShardLocations locations, Predicate<VolumeId> hasPlainReplicas, Supplier<String> self) {
+            ShardCalls calls,
+            ShardLocations locations,
+            LocalCopies local,
+            ReplicaLookup replicas,
+            Supplier<String> self) {
         this.calls = calls;
         this.locations = locations;
-        this.hasPlainReplicas = hasPlainReplicas;
+        this.local = local;
+        this.replicas = replicas;
         this.self = self;
     }
 
     /**
-     * Deletes a file.
+     * Deletes files.
      *
      * @throws IOException if too few servers recorded the deletion; safe to retry
      */
-    void delete(EcVolume volume, long keyBits) throws IOException {
+    void delete(EcVolume volume, long... keys) throws IOException {
         VolumeId id = volume.id();
-        if (!sealed.contains(id)) {
-            if (hasPlainReplicas.test(id)) {
-                throw new IOException("volume " + id
-                        + " is being erasure-coded, or no master is available to confirm otherwise; retry later");
-            }
-            sealed.add(id);
-        }
-        volume.delete(keyBits);
-        // Look up the shard holders after the local deletion, bypassing the cache: a server that joins after this
+        local.delete(id, keys);
+        // Look up the other servers after the local deletion, bypassing the cache: a server that joins after this
         // lookup will find the deletion in the journal.
-        Set<ServerAddress> others = others(locations.holdersNow(id));
+        Set<ServerAddress> plain = others(plainReplicas(id).stream());
+        Set<ServerAddress> others = others(Stream.concat(
+                plain.stream(), locations.holdersNow(id).values().stream().flatMap(List::stream)));
         if (others.isEmpty()) return;
         try (ParallelCalls<ServerAddress> deletions = new ParallelCalls<>()) {
             for (ServerAddress server : others) {
                 deletions.start(() -> {
-                    calls.delete(
-                            server,
-                            id,
-                            volume.name().collection().text(),
-                            keyBits,
-                            volume.parameters().version().number(),
-                            TIMEOUT);
+                    calls.delete(server, volume, keys, TIMEOUT);
                     return server;
                 });
             }
@@ -82,6 +74,11 @@ final class EcDeletions {
             if (deletions.responses().isEmpty()) {
                 throw new IOException(
                         "no other shard holder of volume " + id + " recorded the deletion: " + deletions.failures());
+            }
+            if (!deletions.responses().containsAll(plain)) {
+                throw new IOException(
+                        "volume " + id + " is being converted, and not all of its replicas recorded the deletion: "
+                                + deletions.failures());
             }
         }
     }
@@ -94,13 +91,18 @@ final class EcDeletions {
         sealed.remove(volume);
     }
 
-    private Set<ServerAddress> others(Map<Integer, List<ServerAddress>> holders) {
-        Set<ServerAddress> others = new LinkedHashSet<>();
-        for (List<ServerAddress> servers : holders.values()) {
-            for (ServerAddress server : servers) {
-                if (!server.http().equals(self.get())) others.add(server);
-            }
-        }
-        return others;
+    private List<ServerAddress> plainReplicas(VolumeId id) throws IOException {
+        AtomicBoolean isSealed = sealed.computeIfAbsent(id, _ -> new AtomicBoolean());
+        if (isSealed.get()) return List.of();
+        List<ServerAddress> found = replicas.find(id)
+                .orElseThrow(() -> new IOException("volume " + id
+                        + " is being erasure-coded, or no master is available to confirm otherwise; retry later"));
+        if (found.isEmpty()) isSealed.set(true);
+        return found;
+    }
+
+    private Set<ServerAddress> others(Stream<ServerAddress> servers) {
+        return servers.filter(server -> !server.http().equals(self.get()))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

@@ -18,10 +18,12 @@ import dev.kelpfs.storage.ec.EcStore;
 import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.ec.ShardBits;
 import dev.kelpfs.storage.files.VolumeName;
+import dev.kelpfs.storage.index.IndexEntry;
 import dev.kelpfs.storage.volume.Volume;
 import dev.kelpfs.volume.copy.FileFetcher;
 import dev.kelpfs.volume.copy.StagedVolumes;
 import dev.kelpfs.volume.grpc.LongTaskThreads;
+import dev.kelpfs.wire.kelp.DecodeRequest;
 import dev.kelpfs.wire.volume.EcShardInfo;
 import dev.kelpfs.wire.volume.ScrubEcVolumeRequest;
 import dev.kelpfs.wire.volume.ScrubEcVolumeResponse;
@@ -61,6 +63,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -134,6 +137,39 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
         volumesChanged.run();
     }
 
+    /** Creates a regular replica with the live files of a volume that has shards on this server. */
+    void decode(DecodeRequest request, BooleanSupplier cancelled) throws StatusException, IOException {
+        EcVolume volume = erasureCoded(request.getVolumeId());
+        long run = volume.parameters().encodeEpochNanos();
+        if (run != request.getEncodeEpochNanos() || volume.isSuperseded()) {
+            throw failed("the local shards of volume " + volume.id() + " are stale or from another encoder run than "
+                    + request.getEncodeEpochNanos());
+        }
+        boolean isDecoded = threads.run("kelp-decode-" + volume.id(), () -> {
+            if (volume.live().files() == 0 && !request.getKeepEmpty()) return false;
+            erasureCoded.decode(volume, request, cancelled);
+            return true;
+        });
+        if (!isDecoded) throw noLiveFiles(volume);
+        erasureCoded.changed(volume.id());
+        volumesChanged.run();
+    }
+
+    /** Records deletions that another server has sent. */
+    void delete(VolumeId id, List<Long> keys) throws IOException {
+        Optional<EcVolume> volume = shards.volume(id);
+        LongStream.Builder known = LongStream.builder();
+        for (long key : keys) {
+            if (key != 0 && (volume.isEmpty() || volume.get().find(key) != IndexEntry.ABSENT)) known.add(key);
+        }
+        erasureCoded.deleteLocally(id, known.build().toArray());
+    }
+
+    private static StatusException noLiveFiles(EcVolume volume) {
+        return ErrorCode.VOLUME_EMPTY.asException(
+                Status.FAILED_PRECONDITION.withDescription("volume " + volume.id() + " has no live entries"));
+    }
+
     @Override
     public void volumeEcShardsRebuild(
             VolumeEcShardsRebuildRequest request, StreamObserver<VolumeEcShardsRebuildResponse> out) {
@@ -204,6 +240,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
                 if (!request.getFullTeardown()) shards.remove(name, ShardBits.of(request.getShardIdsList()));
                 else if (!newer) shards.remove(name, -1);
             } finally {
+                if (shards.volume(name.id()).isEmpty()) erasureCoded.changed(name.id());
                 volumesChanged.run();
             }
             return VolumeEcShardsDeleteResponse.newBuilder()
@@ -307,12 +344,10 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
     public void volumeEcBlobDelete(VolumeEcBlobDeleteRequest request, StreamObserver<VolumeEcBlobDeleteResponse> out) {
         respond(out, () -> {
             Optional<EcVolume> volume = shards.volume(new VolumeId(request.getVolumeId()));
-            if (volume.isPresent()) {
-                if (volume.get().find(request.getFileKey()) == 0) {
-                    throw failed("needle not found: " + Long.toHexString(request.getFileKey()));
-                }
-                volume.get().delete(request.getFileKey());
+            if (volume.isPresent() && volume.get().find(request.getFileKey()) == 0) {
+                throw failed("needle not found: " + Long.toHexString(request.getFileKey()));
             }
+            erasureCoded.deleteLocally(new VolumeId(request.getVolumeId()), request.getFileKey());
             return VolumeEcBlobDeleteResponse.getDefaultInstance();
         });
     }
@@ -344,10 +379,7 @@ public final class EcRpcs extends VolumeServerGrpc.VolumeServerImplBase {
                                     throw new IOException("shard " + shard + " was unmounted");
                             },
                             cancelled));
-            if (files == 0) {
-                throw ErrorCode.VOLUME_EMPTY.asException(
-                        Status.FAILED_PRECONDITION.withDescription("volume " + volume.id() + " has no live entries"));
-            }
+            if (files == 0) throw noLiveFiles(volume);
             return VolumeEcShardsToVolumeResponse.getDefaultInstance();
         });
     }

@@ -44,6 +44,11 @@ public final class ErasureCodedVolume {
         deletions.delete(volume, key.bits());
     }
 
+    /** Like {@link #delete(NeedleKey)}, but with one journal write and one call to each server for all files. */
+    public void delete(List<NeedleKey> keys) throws IOException {
+        deletions.delete(volume, keys.stream().mapToLong(NeedleKey::bits).toArray());
+    }
+
     /**
      * Handles a delete request for a file that was not found. If the file is already deleted locally, the deletion is
      * resent to the other servers, since the first attempt may not have reached them. May block.
@@ -65,7 +70,7 @@ public final class ErasureCodedVolume {
      * @return {@link Lookup.WouldBlock} if the lookup would block
      */
     public Lookup findNow(NeedleKey key) throws IOException {
-        if (!journals.isDone(volume.id())) return new Lookup.WouldBlock();
+        if (!journals.isDone(volume.id()) || volume.isSuperseded()) return new Lookup.WouldBlock();
         long entry = volume.findNow(key.bits());
         return entry == EcVolume.WOULD_BLOCK
                 ? new Lookup.WouldBlock()
@@ -75,6 +80,7 @@ public final class ErasureCodedVolume {
     /** Looks up a file; may block. Returns empty if it does not exist or was deleted. */
     public Optional<FoundNeedle> find(NeedleKey key) throws IOException {
         if (!journals.isDone(volume.id())) journals.await(volume);
+        if (volume.isSuperseded()) throw new IOException("the local shards of volume " + volume.id() + " are stale");
         return found(lookup(key, volume.find(key.bits()), reads.source(volume, key.bits())));
     }
 

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * Fetches deletions that this server missed while it was down, disconnected or held no shard of the volume. Each
  * volume's deletion journal is synced with the other shard holders, and reads wait a bounded time for the sync. An
  * unreachable holder may be the only server that has recorded a deletion, so the sync is retried until that holder
- * responds or its shards have been restored elsewhere. Thread-safe.
+ * responds or its shards have been restored elsewhere. The sync also detects shards that have been superseded. Thread-safe.
  */
 final class JournalSync {
     private static final Logger LOG = LoggerFactory.getLogger(JournalSync.class);
@@ -34,6 +35,7 @@ final class JournalSync {
 
     private final EcStore store;
     private final ShardLocations locations;
+    private final ReplicaLookup replicas;
     private final FileFetcher files;
     private final Supplier<String> self;
     private final Ticker ticker;
@@ -41,9 +43,16 @@ final class JournalSync {
     /** The running or completed sync for each volume. Cleared whenever this server may have missed deletions. */
     private final ConcurrentHashMap<VolumeId, CountDownLatch> runs = new ConcurrentHashMap<>();
 
-    JournalSync(EcStore store, ShardLocations locations, FileFetcher files, Supplier<String> self, Ticker ticker) {
+    JournalSync(
+            EcStore store,
+            ShardLocations locations,
+            ReplicaLookup replicas,
+            FileFetcher files,
+            Supplier<String> self,
+            Ticker ticker) {
         this.store = store;
         this.locations = locations;
+        this.replicas = replicas;
         this.files = files;
         this.self = self;
         this.ticker = ticker;
@@ -117,14 +126,42 @@ final class JournalSync {
         Set<ServerAddress> others = new LinkedHashSet<>();
         holders.values().forEach(others::addAll);
         boolean isListed = others.removeIf(server -> server.http().equals(self.get()));
+        boolean isComplete = holders.size() >= volume.parameters().ratio().total();
+        if (isListed && isComplete) volume.setSuperseded(false);
+        else checkGeneration(volume, isListed ? Set.of() : others, timeout);
+        if (volume.isSuperseded()) return false;
         others.removeAll(compared);
         List<ServerAddress> responded = fetchDeletions(volume, others, timeout);
         // This server receives no new deletions until the masters list it as a shard holder, so all servers must be
         // queried again once it is listed.
         if (!isListed) return false;
         compared.addAll(responded);
-        return responded.size() == others.size()
-                && holders.size() >= volume.parameters().ratio().total();
+        return responded.size() == others.size() && isComplete;
+    }
+
+    /** Checks whether a regular replica or one of the given shard holders has a later generation of the volume. */
+    private void checkGeneration(EcVolume volume, Set<ServerAddress> holders, Duration timeout) throws IOException {
+        long run = volume.parameters().encodeEpochNanos();
+        Optional<List<ServerAddress>> plain = replicas.find(volume.id());
+        if (plain.isEmpty() || run == 0) return;
+        try (ParallelCalls<Boolean> calls = new ParallelCalls<>()) {
+            for (ServerAddress holder : holders)
+                calls.start(() -> store.receiveInfo(
+                                        volume.name(),
+                                        RemoteShardFiles.from(holder, volume.name(), files, 0, () -> false))
+                                .encodeEpochNanos()
+                        > run);
+            for (ServerAddress replica : plain.get())
+                calls.start(() -> store.receiveInfo(
+                                volume.name(), RemoteShardFiles.fromReplica(replica, volume.name(), files))
+                        .supersedes(run));
+            calls.awaitAll(timeout);
+            boolean isStale = calls.responses().contains(true);
+            if (isStale && !volume.isSuperseded())
+                LOG.warn("not serving the stale shards of volume {}, which was decoded or encoded again", volume.id());
+            if (isStale
+                    || calls.responses().size() == holders.size() + plain.get().size()) volume.setSuperseded(isStale);
+        }
     }
 
     /** Fetches deletions from the given servers and returns those that responded. */

@@ -35,18 +35,21 @@ public record MasterShardLookups(MasterLookups masters) implements ShardLocation
                 _ -> Optional.empty());
     }
 
-    /** Returns whether any server has a regular replica of the volume. Also returns true if no master responds. */
-    public boolean hasPlainReplicas(VolumeId volume) {
+    /** See {@link ReplicaLookup#find}. */
+    public Optional<List<ServerAddress>> plainReplicas(VolumeId volume) {
         VolumeListRequest request =
                 VolumeListRequest.newBuilder().setVolumeId(volume.bits()).build();
         return masters.ask(
-                stub -> stub.volumeList(request).getTopologyInfo().getDataCenterInfosList().stream()
+                stub -> Optional.of(stub.volumeList(request).getTopologyInfo().getDataCenterInfosList().stream()
                         .flatMap(center -> center.getRackInfosList().stream())
                         .flatMap(rack -> rack.getDataNodeInfosList().stream())
-                        .flatMap(node -> node.getDiskInfosMap().values().stream())
-                        .flatMap(disk -> disk.getVolumeInfosList().stream())
-                        .anyMatch(plain -> plain.getId() == volume.bits()),
-                _ -> true);
+                        .filter(node -> node.getDiskInfosMap().values().stream()
+                                .flatMap(disk -> disk.getVolumeInfosList().stream())
+                                .anyMatch(plain -> plain.getId() == volume.bits()))
+                        .map(node -> ServerAddress.parse(
+                                node.getAddress().isEmpty() ? node.getId() : node.getAddress(), node.getGrpcPort()))
+                        .toList()),
+                _ -> Optional.empty());
     }
 
     private static Map<Integer, List<ServerAddress>> holders(LookupEcVolumeResponse response) {

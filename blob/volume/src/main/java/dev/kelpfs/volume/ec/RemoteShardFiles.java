@@ -21,13 +21,22 @@ final class RemoteShardFiles {
      */
     static EcFileSource from(
             ServerAddress server, VolumeName name, FileFetcher files, long bytesPerSecond, BooleanSupplier cancelled) {
-        FileFetcher.Transfer transfer = files.transfer(bytesPerSecond, cancelled, _ -> {});
+        return from(server, name, files, files.transfer(bytesPerSecond, cancelled, _ -> {}), true);
+    }
+
+    /** Returns a source for the files of a server's regular replica. */
+    static EcFileSource fromReplica(ServerAddress server, VolumeName name, FileFetcher files) {
+        return from(server, name, files, files.transfer(0, () -> false, _ -> {}), false);
+    }
+
+    private static EcFileSource from(
+            ServerAddress server, VolumeName name, FileFetcher files, FileFetcher.Transfer transfer, boolean ofShards) {
         return (suffix, target) -> {
             CopyFileRequest request = CopyFileRequest.newBuilder()
                     .setVolumeId(name.id().bits())
                     .setCollection(name.collection().text())
                     .setExt(suffix)
-                    .setIsEcVolume(true)
+                    .setIsEcVolume(ofShards)
                     .setCompactionRevision(ANY_REVISION)
                     .setStopOffset(Long.MAX_VALUE)
                     .setIgnoreSourceFileNotFound(true)

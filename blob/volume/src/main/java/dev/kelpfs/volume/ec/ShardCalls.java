@@ -4,13 +4,17 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.rpc.GrpcStatusText;
 import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.storage.ec.EcVolume;
 import dev.kelpfs.storage.ec.ShardBits;
+import dev.kelpfs.wire.kelp.EncodedDeletions;
+import dev.kelpfs.wire.kelp.EncodingsGrpc;
 import dev.kelpfs.wire.volume.ScrubEcVolumeRequest;
 import dev.kelpfs.wire.volume.VolumeEcBlobDeleteRequest;
 import dev.kelpfs.wire.volume.VolumeEcShardReadRequest;
 import dev.kelpfs.wire.volume.VolumeEcShardReadResponse;
 import dev.kelpfs.wire.volume.VolumeScrubMode;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -74,17 +78,33 @@ final class ShardCalls {
     }
 
     /**
-     * Records a file's deletion on a server.
+     * Records deletions on a server, in one call if it supports that.
      *
      * @throws IOException if the server fails or does not respond
      */
-    void delete(ServerAddress server, VolumeId volume, String collection, long keyBits, int version, Duration timeout)
-            throws IOException {
+    void delete(ServerAddress server, EcVolume volume, long[] keys, Duration timeout) throws IOException {
+        if (keys.length > 1) {
+            try {
+                EncodingsGrpc.newBlockingStub(channels.to(server))
+                        .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                        .delete(EncodedDeletions.newBuilder()
+                                .setVolumeId(volume.id().bits())
+                                .addAllKeys(Arrays.stream(keys).boxed().toList())
+                                .build());
+                return;
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) throw failed("deletion", server, e);
+            }
+        }
+        for (long key : keys) deleteOne(server, volume, key, timeout);
+    }
+
+    private void deleteOne(ServerAddress server, EcVolume volume, long keyBits, Duration timeout) throws IOException {
         VolumeEcBlobDeleteRequest request = VolumeEcBlobDeleteRequest.newBuilder()
-                .setVolumeId(volume.bits())
-                .setCollection(collection)
+                .setVolumeId(volume.id().bits())
+                .setCollection(volume.name().collection().text())
                 .setFileKey(keyBits)
-                .setVersion(version)
+                .setVersion(volume.parameters().version().number())
                 .build();
         try {
             VolumeServerGrpc.newBlockingStub(channels.to(server))

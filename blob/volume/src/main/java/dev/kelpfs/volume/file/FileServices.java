@@ -10,6 +10,7 @@ import dev.kelpfs.image.UploadRotation;
 import dev.kelpfs.storage.Store;
 import dev.kelpfs.storage.volume.BlockChecksumCache;
 import dev.kelpfs.volume.ec.ErasureCodedVolumes;
+import dev.kelpfs.volume.location.MasterLookups;
 import dev.kelpfs.volume.location.ReplicaLocator;
 import dev.kelpfs.volume.metrics.VolumeMetrics;
 import dev.kelpfs.volume.replication.Replicator;
@@ -74,8 +75,14 @@ public record FileServices(
      * @param replicas propagates changes to the other replicas of this server's volumes
      * @param peers the HTTP client
      * @param chunkHolders reads and deletes remote chunks
+     * @param masters sends requests to the masters
      */
-    public record Cluster(ReplicaLocator locations, Replicator replicas, PeerClient peers, PeerChunks chunkHolders) {}
+    public record Cluster(
+            ReplicaLocator locations,
+            Replicator replicas,
+            PeerClient peers,
+            PeerChunks chunkHolders,
+            MasterLookups masters) {}
 
     /**
      * Services that process file content on upload and download.

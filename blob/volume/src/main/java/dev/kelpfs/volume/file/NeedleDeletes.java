@@ -129,7 +129,10 @@ final class NeedleDeletes implements BlockingHandler {
             return shards.isEmpty() ? Deletion.NOT_FOUND : deleteErasureCoded(request, shards.get(), id, path);
         }
         Volume volume = mounted.get();
-        if (!(volume.find(id.key()) instanceof FindResult.Hit(var needle))) {
+        FindResult found = volume.find(id.key());
+        if (!(found instanceof FindResult.Hit(var needle))) {
+            if (found instanceof FindResult.Unmounted) throw unmounted(volume);
+            if (found instanceof FindResult.Deleted) deleteFromShards(volume, id);
             // Other replicas may still have the file, if an earlier delete or write succeeded on only some servers.
             long peerBytes = deleteOnPeers(volume, peerDelete, peers(request, volume));
             return peerBytes > 0 ? new Deletion(202, peerBytes) : Deletion.NOT_FOUND;
@@ -247,16 +250,18 @@ final class NeedleDeletes implements BlockingHandler {
             Optional<Cookie> cookie = empty ? Optional.empty() : Optional.of(id.cookie());
             return switch (volume.delete(id.key(), cookie, Durability.PROCESS_DEATH)) {
                 case DeleteResult.Deleted(int bodyBytes) -> {
+                    deleteFromShards(volume, id);
                     deleteOnPeers(volume, peerDelete, peers);
                     yield new Deletion(202, bodyBytes);
                 }
                 case DeleteResult.NotFound _ -> {
                     // A concurrent request deleted the file. The replicas must still be updated before this request
                     // responds.
+                    deleteFromShards(volume, id);
                     deleteOnPeers(volume, peerDelete, peers);
                     yield Deletion.NOT_FOUND;
                 }
-                case DeleteResult.Unmounted _ -> Deletion.NOT_FOUND;
+                case DeleteResult.Unmounted _ -> throw unmounted(volume);
                 case DeleteResult.WrongCookie _ -> throw new HttpException(400, "File Random Cookie does not match.");
                 case DeleteResult.ReadOnly(var reason) ->
                     throw new HttpException(
@@ -269,6 +274,20 @@ final class NeedleDeletes implements BlockingHandler {
         } catch (IOException e) {
             throw new HttpException(500, "Deletion Failed: " + reasons.of(e.getMessage()));
         }
+    }
+
+    private void deleteFromShards(Volume volume, FileId id) {
+        try {
+            Optional<ErasureCodedVolume> shards = ecVolumes.alsoHolding(volume, id.key());
+            if (shards.isPresent()) shards.get().delete(id.key());
+        } catch (IOException e) {
+            throw new HttpException(500, "Deletion Failed: " + reasons.of(e.getMessage()));
+        }
+    }
+
+    /** The file may still exist in shards or in a moved replica, so this must not be a 404. */
+    private static HttpException unmounted(Volume volume) {
+        return new HttpException(503, "volume " + volume.id() + " was unmounted concurrently");
     }
 
     /**

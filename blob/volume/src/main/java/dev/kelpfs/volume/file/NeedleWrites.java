@@ -53,6 +53,7 @@ final class NeedleWrites implements EventLoopHandler {
 
     private final Store store;
     private final ErasureCodedVolumes ecVolumes;
+    private final EncodedOverwrites overwrites;
     private final WhiteList whiteList;
     private final TokenVerifier tokens;
     private final RecordAppender appender;
@@ -73,6 +74,7 @@ final class NeedleWrites implements EventLoopHandler {
         this.limiter = limiter;
         this.store = services.volumes().store();
         this.ecVolumes = services.volumes().ecVolumes();
+        this.overwrites = new EncodedOverwrites(services);
         this.whiteList = services.access().whiteList();
         this.tokens = services.writeTokens();
         this.replicas = new ReplicaSender(services);
@@ -101,6 +103,10 @@ final class NeedleWrites implements EventLoopHandler {
             return;
         }
         NeedleUpload upload = accept(request);
+        if (!upload.query().replicate() && overwrites.isClosed(upload.id().volume(), upload.volume())) {
+            exchange.offload(_ -> storeReopened(request, upload.id()));
+            return;
+        }
         if (upload.volume().isEmpty() && ForwardedRequest.isForwarded(request)) {
             exchange.respond(ForwardedRequest.volumeAbsentResponse());
             return;
@@ -135,17 +141,34 @@ final class NeedleWrites implements EventLoopHandler {
         if (volume.isEmpty() && query.replicate()) {
             throw new HttpException(500, "volume " + id.volume() + " is not on this server; cannot store the replica");
         }
-        if (volume.isEmpty() && ecVolumes.volume(id.volume()).isPresent()) {
-            throw new HttpException(
-                    500,
-                    "volume " + id.volume()
-                            + " is read only: it is erasure-coded; request a new file id from a master");
-        }
+
         if (!query.replicate()) {
             UploadChecks.check(request, volume);
             volume.ifPresent(localVolume -> UploadChecks.requireTtlWithinVolumeTtl(request, query, localVolume));
         }
         return new NeedleUpload(request, id, volume, query, format);
+    }
+
+    /** Stores an upload for a volume that is erasure-coded or being converted, once it has writable replicas. */
+    private Response storeReopened(Request request, FileId id) throws IOException, InterruptedException {
+        if (!overwrites.reopen(id)) {
+            return JsonResponses.error(
+                            request,
+                            503,
+                            "volume " + id.volume()
+                                    + " is being decoded so that the file can be overwritten; retry the upload")
+                    .header("Retry-After", "5");
+        }
+        NeedleUpload upload = accept(request);
+        if (upload.volume().isEmpty() && ecVolumes.volume(id.volume()).isPresent()) {
+            throw new HttpException(
+                    500,
+                    "volume " + id.volume()
+                            + " is read only: it is erasure-coded; request a new file id from a master");
+        }
+        if (upload.volume().isEmpty() && ForwardedRequest.isForwarded(request))
+            return ForwardedRequest.volumeAbsentResponse();
+        return limiter.isLimited() ? storeLimited(upload) : storeStreamed(upload);
     }
 
     private UploadQuery query(Request request) {

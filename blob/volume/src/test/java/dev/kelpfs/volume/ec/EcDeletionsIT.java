@@ -69,7 +69,7 @@ class EcDeletionsIT {
                     () -> 0);
             locations.holders(NAME.id());
 
-            new EcDeletions(new ShardCalls(channels), locations, _ -> false, SELF::http).delete(volume, KEY);
+            deletions(store, channels, locations).delete(volume, KEY);
 
             assertThat(deletedAtLookups)
                     .as("deleted file count at the read's lookup and at the deletion's lookup")
@@ -92,11 +92,20 @@ class EcDeletionsIT {
             ServerAddress dead = new ServerAddress("127.0.0.1", unused.http(), unused.grpc());
             ShardLocations locations =
                     new ShardLocations(_ -> Optional.of(Map.of(0, List.of(SELF, dead, live.address()))), () -> 0);
-            EcDeletions deletions = new EcDeletions(new ShardCalls(channels), locations, _ -> false, SELF::http);
+            EcDeletions deletions = deletions(store, channels, locations);
 
             assertThatNoException()
                     .isThrownBy(() -> deletions.delete(store.volume(NAME.id()).orElseThrow(), KEY));
         }
+    }
+
+    private static EcDeletions deletions(EcStore store, RpcChannels channels, ShardLocations locations) {
+        return new EcDeletions(
+                new ShardCalls(channels),
+                locations,
+                new LocalCopies(store, _ -> Optional.empty()),
+                _ -> Optional.of(List.of()),
+                SELF::http);
     }
 
     private static <T> T noOtherServer(ServerAddress server) {

@@ -6,6 +6,7 @@ import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.CollectionTotals;
 import dev.kelpfs.repair.cluster.ShardRatios;
 import dev.kelpfs.repair.ec.ReportedRatios;
+import dev.kelpfs.repair.ec.ReportedUsage;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.wire.master.SeaweedGrpc;
 import dev.kelpfs.wire.master.TopologyInfo;
@@ -57,7 +58,12 @@ public final class BucketSizes {
     public static void register(
             PrometheusRegistry registry, RpcChannels channels, List<ServerAddress> masters, Ticker ticker) {
         ShardRatios ratios = new ReportedRatios(channels);
-        BucketSizes sizes = new BucketSizes(() -> ClusterView.of(fetchTopology(channels, masters), ratios), ticker);
+        BucketSizes sizes = new BucketSizes(
+                () -> {
+                    ClusterView cluster = ClusterView.of(fetchTopology(channels, masters), ratios);
+                    return cluster.withUsage(new ReportedUsage(channels).of(cluster));
+                },
+                ticker);
         sizes.register(
                 registry,
                 "size_bytes",

@@ -68,6 +68,11 @@ public final class HttpFiles implements AutoCloseable {
                         .PUT(HttpRequest.BodyPublishers.ofByteArray(content)));
     }
 
+    /** Deletes a file, or throws unless the status is 2xx. */
+    public void delete(InetSocketAddress server, String target) throws IOException, InterruptedException {
+        send(server, target, HttpRequest.newBuilder().DELETE());
+    }
+
     private byte[] send(InetSocketAddress server, String target, HttpRequest.Builder request)
             throws IOException, InterruptedException {
         URI uri = URI.create("http://" + hostPort(server) + target);

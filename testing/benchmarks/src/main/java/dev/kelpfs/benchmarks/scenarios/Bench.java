@@ -21,6 +21,8 @@ public final class Bench {
             new Entry("large", "a 64 MiB file vs. Netty and a file copy", 20, 3, _ -> new LargeFile()),
             Entry.inProcess("cold", "uncached reads vs. event loops that block on disk I/O", 3, 0, ColdReads::new),
             new Entry("files", "a volume server with very many small files", 1, 0, LargeFileCount::new),
+            new Entry("space", "bytes on disk per byte stored, before and after deletions", 1, 0, SpaceEfficiency::new),
+            new Entry("ranges", "64 KiB range reads from shards vs. replicas", 5, 1, EncodedRanges::new),
             new Entry("assign", "file id assignment with a million volumes vs. 1,000", 5, 1, Assignments::new),
             new Entry("filer", "small files by path vs. by id", 5, 1, FilerPaths::new),
             new Entry("s3", "objects vs. files by id and vs. MinIO", 5, 1, S3Objects::new),

@@ -6,10 +6,12 @@ import dev.kelpfs.testkit.process.ManagedProcess;
 import dev.kelpfs.testkit.process.ProcessPlan;
 import java.io.File;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Starts Kelp servers in a workspace, with default flags unless stated. */
@@ -86,6 +88,24 @@ final class Servers {
         ProcessPlan plan = plan(workspace, "volume", address, javaOptions)
                 .withArguments("-dir=" + directory, "-max=100", "-mserver=" + master.hostPort());
         return new Endpoint(workspace.start(plan), address);
+    }
+
+    /** Starts volume servers with the directories {@code data0} and up, and waits until the master lists them all. */
+    static List<Endpoint> volumes(Workspace workspace, Endpoint master, int count) throws InterruptedException {
+        List<Endpoint> servers = IntStream.range(0, count)
+                .mapToObj(i -> volume(workspace, master, "data" + i, ""))
+                .toList();
+        for (Endpoint server : servers) {
+            server.process()
+                    .awaitUntil(
+                            "the master lists " + server.hostPort(),
+                            Workspace.STARTUP_TIMEOUT,
+                            () -> new String(
+                                            workspace.http().get(master.address(), "/dir/status"),
+                                            StandardCharsets.UTF_8)
+                                    .contains(server.hostPort()));
+        }
+        return servers;
     }
 
     private static ProcessPlan plan(

@@ -104,6 +104,23 @@ class EcDeletionsIT {
         assertThat(status("GET", reader, ids.get(1))).as("after a batch delete").isEqualTo(404);
     }
 
+    @Test
+    void batchReachesAllHolders() throws Exception {
+        assertThat(status("GET", reader, ids.get(0))).isEqualTo(200);
+
+        assertThat(stub(other)
+                        .batchDelete(BatchDeleteRequest.newBuilder()
+                                .addAllFileIds(ids.subList(0, 3))
+                                .build())
+                        .getResultsList())
+                .allMatch(result -> result.getStatus() == 202);
+
+        assertThat(files.onDisk("\\.ecj"))
+                .hasSize(5)
+                .allSatisfy(journal -> assertThat(journal).hasSize(3 * Long.BYTES));
+        assertThat(status("GET", reader, ids.get(3))).isEqualTo(200);
+    }
+
     /** The source server discards its deletion journal along with its last shard. */
     @Test
     void propagatesDuringShardMove() throws Exception {

@@ -271,11 +271,11 @@ class ErasureCodingIT {
 
     @Test
     void masterEncodesByPolicyAndRebuildsLostShards(TestDirectory directory) throws Exception {
-        UnaryOperator<MasterConfig> eager =
-                config -> config.with(MasterConfig.REPAIR, new RepairSettings(Duration.ofSeconds(1), 0, 1))
-                        .with(
-                                MasterConfig.ENCODING,
-                                new EncodingSettings(Map.of("warm", ShardRatio.DEFAULT), 0, Duration.ofSeconds(5)));
+        UnaryOperator<MasterConfig> eager = config -> config.with(
+                        MasterConfig.REPAIR, new RepairSettings(Duration.ofSeconds(1), 0, 1))
+                .with(
+                        MasterConfig.ENCODING,
+                        new EncodingSettings(Map.of("warm", ShardRatio.DEFAULT), 0, Duration.ofSeconds(5), false, 0));
         try (InProcessCluster cluster = fiveServers(directory, eager)) {
             StoredFiles files = StoredFiles.store(cluster, 5, "000", "warm");
             Await.until(

@@ -18,10 +18,7 @@ import dev.kelpfs.repair.ec.ShardPlacement;
 import dev.kelpfs.repair.ec.ShardRebuild;
 import dev.kelpfs.repair.ec.VolumeDecoding;
 import dev.kelpfs.repair.ec.VolumeEncoding;
-import dev.kelpfs.repair.plan.RepairPlanner;
-import dev.kelpfs.repair.plan.VolumeStep;
 import dev.kelpfs.repair.step.StepFailedException;
-import dev.kelpfs.repair.step.StepRunner;
 import dev.kelpfs.rpc.RpcChannels;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
@@ -32,7 +29,6 @@ import dev.kelpfs.wire.volume.VolumeEcShardsCopyRequest;
 import dev.kelpfs.wire.volume.VolumeEcShardsDeleteRequest;
 import dev.kelpfs.wire.volume.VolumeEcShardsMountRequest;
 import dev.kelpfs.wire.volume.VolumeEcShardsUnmountRequest;
-import dev.kelpfs.wire.volume.VolumeMarkWritableRequest;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -164,9 +160,7 @@ class InterruptedEncodingIT {
                     () -> !view().ecVolumes().containsKey(id)
                             && view().plain().containsKey(id)
                             && files.onDisk("\\.ec.*").isEmpty());
-            assertThat(files.onDisk("\\.dat")).hasSize(1);
-            markWritable();
-            restoreReplica();
+            assertThat(files.onDisk("\\.dat")).hasSize(2);
             files.post(holder(), files.freshId(next++), new byte[] {1, (byte) next});
             return calls;
         }
@@ -302,27 +296,6 @@ class InterruptedEncodingIT {
                     .setVolumeId(id.bits())
                     .addAllShardIds(shards)
                     .build());
-        }
-
-        /** Marks the volume writable. A decode interrupted at its last call leaves this step to the administrator. */
-        private void markWritable() {
-            ServerAddress server = view().replicas(id).getFirst().address();
-            VolumeServerGrpc.newBlockingStub(cluster.channels().to(server))
-                    .volumeMarkWritable(VolumeMarkWritableRequest.newBuilder()
-                            .setVolumeId(id.bits())
-                            .build());
-        }
-
-        /** Restores the second replica. A decoded volume has only one, and needs both to accept writes. */
-        private void restoreReplica() throws Exception {
-            StepRunner runner = new StepRunner(cluster.channels(), cluster.random(), 0);
-            Await.until("there are two replicas", Await.MAX_TIMEOUT, () -> {
-                ClusterView now = ClusterView.of(cluster.topology(), ShardRatios.DEFAULT);
-                for (VolumeStep step :
-                        RepairPlanner.plan(now, volume -> volume.id().equals(id)))
-                    runner.run(step, () -> true, _ -> {});
-                return view().replicas(id).size() == 2;
-            });
         }
     }
 }

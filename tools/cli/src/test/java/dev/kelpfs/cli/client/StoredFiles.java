@@ -3,8 +3,14 @@ package dev.kelpfs.cli.client;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.Seed;
+import dev.kelpfs.wire.master.Location;
+import dev.kelpfs.wire.master.LookupVolumeRequest;
+import dev.kelpfs.wire.master.SeaweedGrpc;
+import dev.kelpfs.wire.volume.BatchDeleteRequest;
+import dev.kelpfs.wire.volume.BatchDeleteResponse;
 import dev.kelpfs.wire.volume.VacuumVolumeCommitRequest;
 import dev.kelpfs.wire.volume.VacuumVolumeCompactRequest;
 import dev.kelpfs.wire.volume.VolumeServerGrpc;
@@ -114,6 +120,34 @@ final class StoredFiles {
                 .as("deletion of " + id)
                 .isEqualTo(202);
         deleted.put(id, live.remove(id));
+    }
+
+    /** Deletes a file as the client library does: in a batch, on every server that the master lists for its volume. */
+    void deleteInBatch(String... ids) {
+        for (Location server : SeaweedGrpc.newBlockingStub(cluster.channels().to(cluster.masterAddress()))
+                .lookupVolume(LookupVolumeRequest.newBuilder()
+                        .addVolumeOrFileIds(volume())
+                        .build())
+                .getVolumeIdLocations(0)
+                .getLocationsList()) {
+            BatchDeleteResponse response = VolumeServerGrpc.newBlockingStub(
+                            cluster.channels().to(ServerAddress.parse(server.getUrl(), server.getGrpcPort())))
+                    .batchDelete(BatchDeleteRequest.newBuilder()
+                            .addAllFileIds(List.of(ids))
+                            .build());
+            assertThat(response.getResultsList())
+                    .as(server.getUrl())
+                    .hasSize(ids.length)
+                    .allMatch(result -> Set.of(202, 304, 404).contains(result.getStatus()));
+        }
+        for (String id : ids) deleted.put(id, live.remove(id));
+    }
+
+    /** Returns the total length of the volume's replicas and shards. */
+    long bytesOnDisk() throws IOException {
+        long bytes = 0;
+        for (Path file : onDisk("\\.(dat|ec[0-9]+)")) bytes += Files.size(file);
+        return bytes;
     }
 
     HttpResponse<byte[]> send(String method, String url, byte[] body) throws IOException, InterruptedException {

@@ -135,7 +135,7 @@ class SettingsTest {
         assertThat(master().get(MasterConfig.DIRECTORY)).isEqualTo(Path.of("/tmp"));
         assertThat(master().get(MasterConfig.PEERS)).isEqualTo(PeerSettings.NONE);
         assertThat(master().get(MasterConfig.REPAIR)).isEqualTo(RepairSettings.DEFAULT);
-        assertThat(master().get(MasterConfig.ENCODING)).isEqualTo(EncodingSettings.OFF);
+        assertThat(master().get(MasterConfig.ENCODING)).isEqualTo(EncodingSettings.DEFAULT);
     }
 
     @Test

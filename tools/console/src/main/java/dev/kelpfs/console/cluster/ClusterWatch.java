@@ -118,7 +118,7 @@ public final class ClusterWatch {
         if (health.failure().isEmpty()) {
             try {
                 return new ClusterStatus(
-                        masters.cluster(),
+                        masters.clusterWithUsage(),
                         health.masters(),
                         masters.leader().http(),
                         environment.clock().instant(),

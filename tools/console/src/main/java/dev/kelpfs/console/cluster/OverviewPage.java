@@ -9,6 +9,7 @@ import dev.kelpfs.console.page.Html;
 import dev.kelpfs.console.page.Page;
 import dev.kelpfs.console.page.PageContext;
 import dev.kelpfs.http.Response;
+import dev.kelpfs.repair.ec.SpaceUsage;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,7 +46,7 @@ public final class OverviewPage {
                 <div class="charts">{}{}</div></section>
                 """,
                         health(view, context.session().may(Permission.REPAIR)),
-                        capacity(),
+                        capacity(SpaceUsage.of(view.topology())),
                         current(span == Span.HOUR),
                         current(span == Span.DAY),
                         Chart.of(
@@ -96,7 +97,7 @@ public final class OverviewPage {
                                 && !view.health().corruption().byServer().isEmpty()));
     }
 
-    private Html capacity() {
+    private Html capacity(SpaceUsage usage) {
         Optional<ServerStates.Space> space = cluster.servers().space();
         if (space.isEmpty() || space.get().all() == 0) return Html.NONE;
         ServerStates.Space disks = space.get();
@@ -106,7 +107,8 @@ public final class OverviewPage {
                 """
                 <section class="capacity"><h2>Capacity</h2>
                 <meter min="0" max="100" high="85" value="{}" aria-label="{}% used"></meter>
-                <p><strong>{} free</strong> of {}{}</p></section>
+                <p><strong>{} free</strong> of {}{}</p>
+                <p>{} stored in {} on disk, of which {} is garbage{}</p></section>
                 """,
                 used,
                 used,
@@ -116,7 +118,13 @@ public final class OverviewPage {
                                 " · growing by {} per day · <strong>full in about {}</strong>",
                                 Amounts.bytes((long) now.bytesPerDay()),
                                 Amounts.span(now.untilFull())))
-                        .orElse(Html.NONE));
+                        .orElse(Html.NONE),
+                Amounts.size(usage.logicalBytes()),
+                Amounts.size(usage.rawBytes()),
+                Amounts.size(usage.garbageBytes()),
+                usage.tolerance()
+                        .map(tolerance -> " · tolerates the loss of " + tolerance)
+                        .orElse(""));
     }
 
     private static String capitalize(String text) {

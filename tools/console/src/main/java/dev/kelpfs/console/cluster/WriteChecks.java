@@ -234,7 +234,7 @@ public final class WriteChecks {
         if (bucket.getQuota() <= 0) return Check.good(question, "no quota is set");
         long used;
         try {
-            used = CollectionTotals.of(CollectionTotals.byName(masters.cluster()), bucket.getName())
+            used = CollectionTotals.of(CollectionTotals.byName(masters.clusterWithUsage()), bucket.getName())
                     .liveBytes();
         } catch (ServerCallException e) {
             return Check.unknown(question, "cannot get the bucket size from the masters: " + e.getMessage());

@@ -7,9 +7,12 @@ import dev.kelpfs.repair.cluster.ClusterView;
 import dev.kelpfs.repair.cluster.DiskShards;
 import dev.kelpfs.repair.cluster.StorageServer;
 import dev.kelpfs.repair.cluster.VolumeReplica;
+import dev.kelpfs.repair.ec.FaultTolerance;
+import dev.kelpfs.repair.ec.SpaceUsage;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The {@code cluster.status} command. */
 public final class ClusterStatusCommand {
@@ -29,6 +32,7 @@ public final class ClusterStatusCommand {
      * @param lockedBy the lock holder; empty if the lock is free
      * @param copies number of replicas of regular volumes
      * @param codedVolumes number of erasure-coded volumes
+     * @param tolerates the failures that every volume survives; null if nothing is stored
      */
     private record Status(
             String lockedBy,
@@ -43,12 +47,17 @@ public final class ClusterStatusCommand {
             long files,
             long codedVolumes,
             long shards,
-            long codedBytes) {}
+            long codedBytes,
+            long logicalBytes,
+            long rawBytes,
+            long garbageBytes,
+            @Nullable FaultTolerance tolerates) {}
 
     private static void run(CommandRun run) throws CommandException, ServerCallException {
         boolean json = run.wantsJson();
         MasterRpc masters = run.admin().masters();
-        Status status = status(masters.cluster(), run.admin().lock().holder().orElse(""));
+        Status status =
+                status(masters.clusterWithUsage(), run.admin().lock().holder().orElse(""));
         if (json) {
             run.json(status);
             return;
@@ -64,10 +73,15 @@ public final class ClusterStatusCommand {
         run.out()
                 .println("ec:      " + status.codedVolumes + " volumes with " + status.shards + " shards; "
                         + size(status.codedBytes));
+        run.out()
+                .println("space:   " + size(status.logicalBytes) + " stored in " + size(status.rawBytes)
+                        + " on disk, of which " + size(status.garbageBytes) + " is garbage"
+                        + (status.tolerates == null ? "" : "; tolerates the loss of " + status.tolerates));
     }
 
     private static Status status(ClusterView cluster, String lockedBy) {
         List<StorageServer> servers = cluster.servers();
+        SpaceUsage space = SpaceUsage.of(cluster);
         return new Status(
                 lockedBy,
                 servers.stream().map(StorageServer::dataCenter).distinct().count(),
@@ -84,7 +98,11 @@ public final class ClusterStatusCommand {
                 cluster.replicas().mapToLong(VolumeReplica::liveFiles).sum(),
                 cluster.ecVolumes().size(),
                 servers.stream().mapToLong(StorageServer::shards).sum(),
-                cluster.diskShards().stream().mapToLong(DiskShards::bytes).sum());
+                cluster.diskShards().stream().mapToLong(DiskShards::bytes).sum(),
+                space.logicalBytes(),
+                space.rawBytes(),
+                space.garbageBytes(),
+                space.tolerance().orElse(null));
     }
 
     private static String size(long bytes) {

@@ -62,7 +62,7 @@ public final class CollectionCommands {
     private static void list(CommandRun run) throws CommandException, ServerCallException {
         boolean json = run.wantsJson();
         MasterRpc masters = run.admin().masters();
-        Map<String, CollectionTotals> byName = CollectionTotals.byName(masters.cluster());
+        Map<String, CollectionTotals> byName = CollectionTotals.byName(masters.clusterWithUsage());
         List<CollectionTotals> totals = Stream.concat(masters.collections().stream(), byName.keySet().stream())
                 .distinct()
                 .sorted()

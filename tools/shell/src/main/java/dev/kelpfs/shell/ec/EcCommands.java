@@ -52,13 +52,15 @@ public final class EcCommands {
     /** Returns the {@code ec.*} commands. */
     public static List<ShellCommand> all() {
         return List.of(
+                EcAutoCommand.COMMAND,
                 EcBalanceCommand.COMMAND,
                 EcCheckReplicationCommand.COMMAND,
                 EcDecodeCommand.COMMAND,
                 EcEncodeCommand.COMMAND,
                 EcRebuildCommand.COMMAND,
                 EcScrubCommand.COMMAND,
-                EcShardUnmountCommand.COMMAND);
+                EcShardUnmountCommand.COMMAND,
+                EcVacuumCommand.COMMAND);
     }
 
     /**

@@ -76,7 +76,7 @@ public final class BucketCommands {
     /** Returns a function from a bucket's name to its usage. */
     static Function<String, CollectionTotals> sizes(CommandRun run) throws ServerCallException {
         Map<String, CollectionTotals> byName =
-                CollectionTotals.byName(run.admin().masters().cluster());
+                CollectionTotals.byName(run.admin().masters().clusterWithUsage());
         String group = run.admin().filerGroup().isEmpty() ? "" : run.admin().filerGroup() + "_";
         return bucket -> CollectionTotals.of(byName, group + bucket);
     }
