@@ -188,6 +188,19 @@ enum RpcPermissions {
               CurrentTerm always
             kelp_pb.Requests
               Read
+            kelp_pb.Recovery
+              Status always
+              Configure always
+              ListHeld always
+              Plan always
+              Restore always
+              GetRestore always
+              CancelRestore always
+              Purge always
+              CreateSnapshot always
+              DeleteSnapshot always
+              ScheduleSnapshots always
+              DiffSnapshot always
             kelp_pb.FilerDigests
               Digests always
             kelp_pb.Process

@@ -18,6 +18,7 @@ import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.serving.ServerConfig;
 import dev.kelpfs.serving.ServerSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -48,6 +49,13 @@ public final class FilerConfig extends ServerConfig<FilerConfig> {
 
     /** The keys for server-side encryption, which must be those of the S3 gateways. */
     public static final Setting<KeySource> ENCRYPTION = TABLE.value(KeySource.FILER);
+    /** The retention window that a new store starts with. Afterwards the store's own settings apply. */
+    public static final Setting<Duration> INITIAL_RETENTION = TABLE.flag(
+            Flag.duration(
+                    "initialRetention",
+                    "24h",
+                    "how long a new cluster keeps deleted data for fs.undelete, or 0; fs.retention changes it later"),
+            (source, flag) -> source.duration(flag));
 
     public static final Setting<String> GROUP = TABLE.flag(
             Flag.text(
@@ -72,7 +80,7 @@ public final class FilerConfig extends ServerConfig<FilerConfig> {
         super(server, settings, FilerConfig::new);
     }
 
-    /** Returns the defaults of {@code weed filer}. */
+    /** Returns the defaults of {@code weed filer}, except that deleted data is not retained. */
     public static FilerConfig of(ServerSettings server, List<ServerAddress> masters, Path store) {
         return inMemory(server, masters).with(STORE, Optional.of(store));
     }
@@ -81,7 +89,9 @@ public final class FilerConfig extends ServerConfig<FilerConfig> {
     public static FilerConfig inMemory(ServerSettings server, List<ServerAddress> masters) {
         if (masters.isEmpty())
             throw new IllegalArgumentException("a master address is required; specify one with -master");
-        return new FilerConfig(server, TABLE.defaults()).with(MASTERS, List.copyOf(masters));
+        return new FilerConfig(server, TABLE.defaults())
+                .with(MASTERS, List.copyOf(masters))
+                .with(INITIAL_RETENTION, Duration.ZERO);
     }
 
     /** Returns the flags that the settings are read from. */

@@ -20,6 +20,8 @@ import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.filer.http.ChunkProxy;
 import dev.kelpfs.filer.http.FilerRoutes;
 import dev.kelpfs.filer.http.HttpSettings;
+import dev.kelpfs.filer.recovery.ClusterRecoveryData;
+import dev.kelpfs.filer.recovery.RecoveryTasks;
 import dev.kelpfs.filer.replication.FilerGroup;
 import dev.kelpfs.filer.replication.OtherFilers;
 import dev.kelpfs.filer.rpc.DigestCalls;
@@ -28,6 +30,7 @@ import dev.kelpfs.filer.rpc.EntryStreams;
 import dev.kelpfs.filer.rpc.FileLockRouter;
 import dev.kelpfs.filer.rpc.FilerGroupCalls;
 import dev.kelpfs.filer.rpc.FilerService;
+import dev.kelpfs.filer.rpc.RecoveryCalls;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.ClusterData;
@@ -51,6 +54,7 @@ import dev.kelpfs.namespace.BucketPaths;
 import dev.kelpfs.namespace.Namespace;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.lock.NamedLocks;
+import dev.kelpfs.namespace.recovery.Recovery;
 import dev.kelpfs.namespace.rules.PathPlacement;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.namespace.store.RocksDbStore;
@@ -120,7 +124,8 @@ public final class FilerServer {
                 config.get(FilerConfig.DURABILITY),
                 local,
                 environment.ticker()));
-        ChangeLog log = ChangeLog.open(store, environment.clock(), environment.random());
+        ChangeLog log = ChangeLog.open(
+                store, environment.clock(), environment.random(), config.get(FilerConfig.INITIAL_RETENTION));
         server.addComponent(new PeriodicTask(
                         "change log retention",
                         Thread.ofVirtual().name("kelp-filer-retention").factory(),
@@ -147,19 +152,15 @@ public final class FilerServer {
         PeerVolumes peers = new PeerVolumes(client, connections, server.access(), environment.ticker());
         ChunkStore chunks = new RecordedChunkStore(new ClusterChunkStore(client), local, peers, leases, log, store);
         PathPlacement placement = new PathPlacement(rules, buckets::of, config.get(FilerConfig.PLACEMENT));
-        Namespace namespace = server.addComponent(Namespace.open(
-                store,
-                log,
-                environment.clock(),
-                buckets,
-                rules,
-                new ClusterData(
-                        members,
-                        config.get(FilerConfig.GROUP),
-                        log::signature,
-                        config.get(FilerConfig.PLACEMENT).collection(),
-                        chunks,
-                        placement)));
+        ClusterData data = new ClusterData(
+                members,
+                config.get(FilerConfig.GROUP),
+                log::signature,
+                config.get(FilerConfig.PLACEMENT).collection(),
+                chunks,
+                placement);
+        Namespace namespace =
+                server.addComponent(Namespace.open(store, log, environment.clock(), buckets, rules, data));
         server.addComponent(new PeriodicTask(
                         "change receipt retention",
                         Thread.ofVirtual().name("kelp-filer-receipts").factory(),
@@ -199,6 +200,10 @@ public final class FilerServer {
                 reader.reads(),
                 config.get(FilerConfig.BUCKETS),
                 environment.ticker()));
+        Recovery recovery = new Recovery(
+                store, log, namespace, buckets, new ClusterRecoveryData(client, manifests, data), environment.clock());
+        server.addComponent(new RecoveryTasks(recovery, log, members, environment.ticker()));
+        server.grpc(new RecoveryCalls(recovery, server.threads()));
         ChunkProxy proxy = server.addComponent(new ChunkProxy(
                 client,
                 server.access(),

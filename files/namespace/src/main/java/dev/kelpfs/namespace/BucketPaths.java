@@ -69,7 +69,13 @@ public record BucketPaths(EntryPath directory) {
                 .build();
     }
 
-    boolean isBucket(EntryPath path) {
+    /** Returns whether a path is a bucket's directory of incomplete uploads, or is inside it. */
+    public boolean isUploads(EntryPath path) {
+        return isInUpload(path) || (path.name().equals(UPLOADS) && isBucket(path.parent()));
+    }
+
+    /** Returns whether a directory at this path is a bucket. */
+    public boolean isBucket(EntryPath path) {
         return path.isIn(directory) && !path.name().startsWith(".");
     }
 

@@ -44,11 +44,11 @@ public interface Changes {
     void delete(EntryPath path, DeleteOptions options) throws NamespaceException, IOException;
 
     /**
-     * Deletes data after the commit.
+     * Deletes data of the file at a path, after the commit and the retention window.
      *
      * @param successor an entry whose data is kept, even if it is among the chunks
      */
-    void deleteData(List<FileChunk> chunks, Entry successor);
+    void deleteData(EntryPath path, List<FileChunk> chunks, Entry successor);
 
     /** Commits the changes so far if there are very many. Only for work that need not be atomic. */
     void commitIfLarge() throws IOException;

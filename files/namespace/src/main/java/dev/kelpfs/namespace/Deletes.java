@@ -5,6 +5,7 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.Expiry;
 import dev.kelpfs.namespace.NamespaceException.Reason;
 import dev.kelpfs.namespace.changelog.ConflictException;
+import dev.kelpfs.namespace.changelog.HeldJournal;
 import dev.kelpfs.namespace.changelog.Origin;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.wire.filer.Entry;
@@ -32,6 +33,7 @@ final class Deletes {
     void delete(LockedTransaction change, EntryPath path, DeleteOptions options)
             throws NamespaceException, IOException {
         change.held.require(path);
+        change.requireLive(path);
         Optional<Entry> current = change.entries.find(path);
         options.precondition().check(current);
         if (current.isEmpty()) {
@@ -45,11 +47,13 @@ final class Deletes {
         // A replicated namespace deletes the objects one by one and then the empty volumes: the masters could not tell
         // a
         // deposed leader's late request to drop the collection from a current one, and would drop a recreated bucket.
-        boolean dropsCollection = isBucket && !change.isReplicated() && isOnlyOwner(path, current.get());
+        boolean isHeld = isBucket && holdsData(change, path);
+        boolean dropsCollection = isBucket && !isHeld && !change.isReplicated() && isOnlyOwner(path, current.get());
         if (isDirectory) {
             if (!options.recursive() && !change.entries.isEmpty(path))
                 throw new NamespaceException(Reason.NOT_EMPTY, path);
             // Fail up front rather than after part of the tree has been deleted.
+            change.requireNoSnapshots(path);
             store.requireListableTree(path);
             guard.requireRemovableBelow(path, change);
             clear(
@@ -62,6 +66,14 @@ final class Deletes {
         if (dropsCollection) change.steps().deleteCollection(path.name());
         else if (isBucket && change.isReplicated() && !isShared(path, current.get()))
             change.steps().pruneCollection(path.name());
+        else if (isHeld && !change.isReplicated()) change.steps().pruneCollection(path.name());
+        if (isHeld) change.steps().pruneCollectionLater(path);
+    }
+
+    /** Returns whether a bucket's collection has held data, or would have once the bucket's files are deleted. */
+    private boolean holdsData(LockedTransaction change, EntryPath bucket) throws IOException {
+        return change.retention().mayHoldBelow(bucket)
+                || new HeldJournal(store, store, buckets::of).usage().containsKey(bucket.name());
     }
 
     /**
@@ -70,6 +82,11 @@ final class Deletes {
      * @throws NamespaceException if anything at or below the path is protected
      */
     void requireDeletable(LockedTransaction change, EntryPath path) throws NamespaceException, IOException {
+        if (holdsData(change, path))
+            throw new NamespaceException(
+                    Reason.INVALID,
+                    "the deleted data of " + path
+                            + " is retained, so its collection cannot be dropped; delete the bucket instead, then use fs.purge");
         Optional<Entry> current = change.entries.find(path);
         if (current.isPresent()) guard.requireRemovable(path, current.get(), change);
         guard.requireRemovableBelow(path, change);
@@ -107,6 +124,7 @@ final class Deletes {
             throws NamespaceException, IOException {
         if (change.entries.isEmpty(path)) return;
         if (!options.recursive()) throw new NamespaceException(Reason.NOT_EMPTY, path);
+        change.requireNoSnapshots(path);
         guard.requireRemovableBelow(path, change);
         clear(change, path, options.deletesData(), options.origin().ofSideEffect());
     }
@@ -152,11 +170,14 @@ final class Deletes {
         return current;
     }
 
-    private void remove(LockedTransaction change, EntryPath path, Entry entry, boolean deletesData, Origin origin) {
+    private void remove(LockedTransaction change, EntryPath path, Entry entry, boolean deletesData, Origin origin)
+            throws NamespaceException, IOException {
+        // Another filer may have created a snapshot since an earlier batch checked.
+        if (EntryMode.isDirectory(entry)) change.requireNoSnapshots(path);
         change.steps().delete(path, entry, deletesData, origin);
         boolean unneeded = HardLinks.removed(change.steps(), entry, change.entries.nowSeconds());
         if (unneeded && deletesData && !guard.rule(path).getDisableChunkDeletion()) {
-            change.steps().deleteData(entry.getChunksList(), List.of());
+            change.steps().releaseData(path, buckets.isInUpload(path), entry.getChunksList(), List.of());
         }
     }
 

@@ -6,6 +6,8 @@ import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.ClientChange;
 import dev.kelpfs.namespace.changelog.DroppedCollections;
 import dev.kelpfs.namespace.changelog.Origin;
+import dev.kelpfs.namespace.changelog.RetentionPolicy;
+import dev.kelpfs.namespace.changelog.SnapshotRows;
 import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
@@ -70,6 +72,34 @@ final class LockedTransaction {
 
     StoreTransaction steps() {
         return transaction;
+    }
+
+    RetentionPolicy retention() throws IOException {
+        return log.retention(transaction);
+    }
+
+    /**
+     * Checks that a path can be changed.
+     *
+     * @throws NamespaceException READ_ONLY if it belongs to a snapshot
+     */
+    void requireLive(EntryPath path) throws NamespaceException, IOException {
+        if (path.isWithin(SnapshotRows.ROOT)
+                || retention().viewedDirectory(path).isPresent())
+            throw new NamespaceException(NamespaceException.Reason.READ_ONLY, path + " belongs to a snapshot");
+    }
+
+    /**
+     * Checks that a directory can be deleted or renamed.
+     *
+     * @throws NamespaceException NOT_EMPTY if it or a directory below it has snapshots
+     */
+    void requireNoSnapshots(EntryPath directory) throws NamespaceException, IOException {
+        Optional<EntryPath> root = retention().snapshotWithin(directory);
+        if (root.isPresent())
+            throw new NamespaceException(
+                    NamespaceException.Reason.NOT_EMPTY,
+                    root.get() + " has snapshots; delete them first with fs.snapshot.delete");
     }
 
     DroppedCollections droppedCollections() {

@@ -7,6 +7,7 @@ import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.changelog.ChangeLog;
 import dev.kelpfs.namespace.changelog.ConflictException;
 import dev.kelpfs.namespace.changelog.Origin;
+import dev.kelpfs.namespace.changelog.SnapshotRows;
 import dev.kelpfs.namespace.rules.PathRules;
 import dev.kelpfs.namespace.store.EntryStore;
 import dev.kelpfs.wire.filer.Entry;
@@ -14,6 +15,7 @@ import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.SubscribeMetadataResponse;
 import dev.kelpfs.wire.kelp.DirectoryMove;
+import dev.kelpfs.wire.kelp.DirectorySnapshot;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Collection;
@@ -52,6 +54,7 @@ public final class Namespace implements EntryTree, AutoCloseable {
     private final Renames renames;
     private final MovedFiles moved;
     private final RenameEventPublisher renamePublisher;
+    private final SnapshotView snapshots;
     private final Entry root;
 
     private Namespace(
@@ -75,6 +78,7 @@ public final class Namespace implements EntryTree, AutoCloseable {
         this.renames = new Renames(buckets, guard, writes, deletes);
         this.renamePublisher = new RenameEventPublisher(store, entries, log, locks, threads);
         this.moved = new MovedFiles(this, rules, ttl, entries, data);
+        this.snapshots = new SnapshotView(store, log, clock, buckets);
         long now = entries.nowSeconds();
         this.root = Entry.newBuilder()
                 .setIsDirectory(true)
@@ -154,11 +158,17 @@ public final class Namespace implements EntryTree, AutoCloseable {
         return receipts;
     }
 
+    /** Returns the entry that a path had when a snapshot of it or an ancestor was created. */
+    public Optional<Entry> find(DirectorySnapshot snapshot, EntryPath path) throws IOException {
+        return snapshots.find(snapshot, path);
+    }
+
     /** Looks up an entry. The root always exists. */
     @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
         if (path.isRoot()) return Optional.of(root);
         log.awaitCurrent();
+        if (snapshots.covers(path)) return snapshots.find(path);
         Optional<Entry> stored = entries.stored(path);
         if (stored.isEmpty() || !entries.isExpired(stored.get())) return stored;
         expire(List.of(path));
@@ -171,7 +181,7 @@ public final class Namespace implements EntryTree, AutoCloseable {
      */
     @Override
     public Optional<Entry> findNow(EntryPath path) throws IOException {
-        return path.isRoot() || !log.isCurrent()
+        return path.isRoot() || !log.isCurrent() || path.isWithin(SnapshotRows.ROOT)
                 ? Optional.empty()
                 : store.findNow(path).filter(entry -> entry.getHardLinkId().isEmpty() && !entries.isExpired(entry));
     }
@@ -205,7 +215,8 @@ public final class Namespace implements EntryTree, AutoCloseable {
     @Override
     public void list(EntryPath directory, NameRange range, EntryVisitor visitor) throws IOException {
         log.awaitCurrent();
-        expire(EntryPages.list(entries, directory, range, visitor));
+        if (snapshots.covers(directory)) snapshots.list(directory, range, visitor);
+        else expire(EntryPages.list(entries, directory, range, visitor));
     }
 
     /**
@@ -214,6 +225,10 @@ public final class Namespace implements EntryTree, AutoCloseable {
      */
     public void walk(EntryPath directory, TreeVisitor visitor) throws NamespaceException, IOException {
         log.awaitCurrent();
+        if (snapshots.covers(directory)) {
+            snapshots.walk(directory, visitor);
+            return;
+        }
         TreeWalk.below(directory, entries, new TreeVisitor() {
             @Override
             public boolean enter(EntryPath path, Entry entry) throws NamespaceException, IOException {
@@ -365,7 +380,7 @@ public final class Namespace implements EntryTree, AutoCloseable {
      */
     @Override
     public <T> T change(Collection<EntryPath> paths, Transactional<T> body) throws NamespaceException, IOException {
-        return change(paths, false, body);
+        return change(paths, false, body::run);
     }
 
     /**
@@ -374,10 +389,16 @@ public final class Namespace implements EntryTree, AutoCloseable {
      */
     public <T> T changeObjects(Collection<EntryPath> paths, Transactional<T> body)
             throws NamespaceException, IOException {
-        return change(paths, true, body);
+        return change(paths, true, body::run);
     }
 
-    private <T> T change(Collection<EntryPath> paths, boolean isFromGateway, Transactional<T> body)
+    /** Like {@link #change}, for restores and for changes to the retention policy. */
+    public <T> T recover(Collection<EntryPath> paths, RecoveryChanges.Body<T> body)
+            throws NamespaceException, IOException {
+        return change(paths, false, body);
+    }
+
+    private <T> T change(Collection<EntryPath> paths, boolean isFromGateway, RecoveryChanges.Body<T> body)
             throws NamespaceException, IOException {
         return transactions.run(paths, MAX_STEPS_IN_CHANGE, isFromGateway, change -> {
             StoredChanges changes = new StoredChanges(change, writes, deletes, moved);

@@ -36,9 +36,12 @@ final class Renames {
             throw new NamespaceException(Reason.INVALID, "cannot rename or replace the root");
         if (to.isBelow(from))
             throw new NamespaceException(Reason.INVALID, "cannot move " + from + " into itself (" + to + ")");
+        change.requireLive(from);
+        change.requireLive(to);
         Entry source = change.entries.find(from).orElseThrow(() -> new NamespaceException(Reason.NOT_FOUND, from));
         buckets.requireMove(from, to, EntryMode.isDirectory(source));
         if (from.equals(to)) return Optional.empty();
+        if (EntryMode.isDirectory(source)) change.requireNoSnapshots(from);
         long now = change.entries.nowSeconds();
         guard.requireRemovable(from, source, change);
         if (EntryMode.isDirectory(source)) guard.requireRemovableBelow(from, change);

@@ -6,6 +6,8 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.namespace.changelog.Origin;
+import dev.kelpfs.namespace.changelog.SnapshotRows;
+import dev.kelpfs.namespace.changelog.StoreTransaction;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
@@ -16,7 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The changes of one transaction, applied to the entries as they are stored. */
-final class StoredChanges implements Changes {
+final class StoredChanges implements RecoveryChanges {
     private final LockedTransaction change;
     private final Writes writes;
     private final Deletes deletes;
@@ -43,13 +45,13 @@ final class StoredChanges implements Changes {
     @Override
     public Optional<Entry> find(EntryPath path) throws IOException {
         change.held.require(path);
-        return change.entries.find(path);
+        return path.isWithin(SnapshotRows.ROOT) ? Optional.empty() : change.entries.find(path);
     }
 
     @Override
     public void list(EntryPath directory, NameRange range, EntryVisitor visitor) throws IOException {
         change.held.require(directory);
-        EntryPages.list(change.entries, directory, range, visitor);
+        if (!directory.isWithin(SnapshotRows.ROOT)) EntryPages.list(change.entries, directory, range, visitor);
     }
 
     @Override
@@ -109,13 +111,24 @@ final class StoredChanges implements Changes {
     }
 
     @Override
-    public void deleteData(List<FileChunk> chunks, Entry successor) {
+    public void deleteData(EntryPath path, List<FileChunk> chunks, Entry successor) {
         List<FileChunk> numeric = ChunkIds.toNumeric(
                         Entry.newBuilder().addAllChunks(chunks).build())
                 .getChunksList();
         Entry kept = ChunkIds.toNumeric(successor);
         List<FileChunk> dropped = EntryRules.dropped(numeric, kept);
-        change.steps().deleteData(dropped, EntryRules.keptBeside(dropped, kept));
+        change.steps().releaseData(path, false, dropped, EntryRules.keptBeside(dropped, kept));
+    }
+
+    @Override
+    public void reinstate(EntryPath path, Entry entry) throws NamespaceException, IOException {
+        change.moveTargets.add(path);
+        writes.write(change, path, _ -> entry, WriteOptions.DEFAULT.with(Parents.CREATED_UNLESS_FILE), true);
+    }
+
+    @Override
+    public StoreTransaction steps() {
+        return change.steps();
     }
 
     @Override

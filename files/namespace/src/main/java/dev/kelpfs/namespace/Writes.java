@@ -42,6 +42,7 @@ final class Writes {
     Entry write(LockedTransaction change, EntryPath path, EntryEdit edit, WriteOptions options, boolean alwaysNotify)
             throws NamespaceException, IOException {
         change.held.require(path);
+        change.requireLive(path);
         if (options.parents() != Parents.IGNORED && !path.parent().isRoot())
             change.steps().readAhead(List.of(path, path.parent()));
         Optional<Entry> current = change.entries.find(path);
@@ -93,7 +94,8 @@ final class Writes {
         if (isUnneeded) current.ifPresent(old -> candidates.addAll(old.getChunksList()));
         List<FileChunk> dropped = EntryRules.dropped(candidates, stored);
         boolean keepsData = rule.getDisableChunkDeletion() && !options.isSameContent();
-        if (!keepsData) change.steps().deleteData(dropped, EntryRules.keptBeside(dropped, stored));
+        if (!keepsData)
+            change.steps().releaseData(path, buckets.isInUpload(path), dropped, EntryRules.keptBeside(dropped, stored));
         return stored;
     }
 

@@ -3,6 +3,7 @@ package dev.kelpfs.identity;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.SecretDirectories;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.identity.policy.Policy.Decision;
 import dev.kelpfs.identity.policy.PolicyRequest;
@@ -74,7 +75,17 @@ public final class FileAccess {
     /** Returns whether the caller may perform the operation on a single file or directory. */
     public boolean allows(Caller caller, Use use, EntryPath path) {
         if (SecretDirectories.contains(path)) return caller.identity.isAdministrator();
-        FileAction action = FileAction.of(use, path, files.buckets());
+        Optional<EntryPath> live;
+        try {
+            live = SnapshotPaths.live(path, files::find);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        FileAction action = FileAction.of(use, live.orElse(path), files.buckets());
+        return allows(caller, action, path) && (live.isEmpty() || allows(caller, action.inSnapshot(), path));
+    }
+
+    private boolean allows(Caller caller, FileAction action, EntryPath path) {
         if (isForeign(caller, action)) return false;
         if (action.isInUploads()) return caller.identity.isAllowed(ActionKind.ADMIN, action.bucket(), "");
         PolicyRequest request = new PolicyRequest(

@@ -64,6 +64,12 @@ record FileAction(ActionKind kind, String policyAction, String bucket, String ke
         };
     }
 
+    /** Returns the permission that is needed as well if the path is in a snapshot. */
+    FileAction inSnapshot() {
+        return new FileAction(
+                ActionKind.ADMIN, "s3:ReadSnapshot", bucket, key, bucket.isEmpty() ? resource : bucket + "/" + key);
+    }
+
     boolean isListing() {
         return policyAction.equals("s3:ListBucket");
     }

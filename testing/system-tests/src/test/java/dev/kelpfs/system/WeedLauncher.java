@@ -52,7 +52,10 @@ final class WeedLauncher {
         // Skip the warm-up: the tests start hundreds of servers, and none runs long enough to benefit.
         ProcessPlan plan = withFastStartup(ProcessPlan.of(name, directory, command))
                 .withEnvironment("WARMUP", "false")
-                .withEnvironment("VOLUME_WARMUP", "false");
+                .withEnvironment("VOLUME_WARMUP", "false")
+                // Many tests wait for deleted data to be freed. A flag overrides these.
+                .withEnvironment("INITIALRETENTION", "0")
+                .withEnvironment("FILER_INITIALRETENTION", "0");
         return dist().map(dist -> plan.withEnvironment(DIST, dist)).orElse(plan);
     }
 

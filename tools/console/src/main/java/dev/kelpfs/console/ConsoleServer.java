@@ -10,6 +10,7 @@ import dev.kelpfs.console.bucket.BucketPermissions;
 import dev.kelpfs.console.bucket.BucketPolicy;
 import dev.kelpfs.console.bucket.ObjectList;
 import dev.kelpfs.console.bucket.ObjectPages;
+import dev.kelpfs.console.bucket.RecoveryPages;
 import dev.kelpfs.console.bucket.SettingsPage;
 import dev.kelpfs.console.bucket.UserStorage;
 import dev.kelpfs.console.cluster.ClusterEvents;
@@ -197,6 +198,7 @@ public final class ConsoleServer {
         pages.addAll(new ObjectList(storage, permissions).all());
         pages.addAll(new ObjectPages(storage, config.get(ConsoleConfig.PUBLIC_GATEWAY), permissions).all());
         pages.addAll(new BrowserUploads(storage).all());
+        pages.addAll(new RecoveryPages(storage, admin, files.buckets()).all());
         ProviderTokens tokens = new ProviderTokens(WebDocuments.online(), environment.clock());
         IamApi iam = new IamApi(
                 files,

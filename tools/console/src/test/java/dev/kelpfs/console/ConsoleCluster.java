@@ -73,6 +73,7 @@ final class ConsoleCluster implements AutoCloseable {
     private final RpcChannels channels;
     private final Path directory;
     final Server master;
+    final Server filer;
     final LocalFiles files;
     final S3Server gateway;
     final ConsoleServer console;
@@ -94,6 +95,7 @@ final class ConsoleCluster implements AutoCloseable {
         health.register(new HealthMetrics(
                 new MasterRpc(List.of(master.address()), channels, Ticker.system(), Duration.ZERO), Ticker.system()));
         metrics.add(health);
+        filer = cluster.filer().server();
         files = cluster.files();
         gateway = S3Server.start(new S3Config(LOOPBACK, Identities.NONE), files, environment());
         cluster.add(_ -> gateway.server(), runtime::environment);

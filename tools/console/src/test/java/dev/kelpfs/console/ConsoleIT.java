@@ -11,6 +11,8 @@ import dev.kelpfs.identity.provider.AuthorizationCodeFlow.Client;
 import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredRecord;
+import dev.kelpfs.rpc.RpcChannels;
+import dev.kelpfs.rpc.RpcRuntime;
 import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.sync.follow.ReportFiles;
 import dev.kelpfs.testkit.Await;
@@ -19,7 +21,9 @@ import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.iam.Account;
 import dev.kelpfs.wire.iam.Credential;
 import dev.kelpfs.wire.iam.Identity;
+import dev.kelpfs.wire.kelp.ConfigureRetentionRequest;
 import dev.kelpfs.wire.kelp.IamDetails;
+import dev.kelpfs.wire.kelp.RecoveryGrpc;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
@@ -106,6 +110,47 @@ class ConsoleIT {
             assertThat(first.send("login", "link", token).body()).contains("<h2>Healthy</h2>");
             assertThat(second.send("login", "link", token).body()).contains("This login link has already been used");
             assertThat(second.open("buckets").body()).contains("Access key");
+        }
+    }
+
+    @Test
+    void restoresDeletedObjectsAndSnapshots() throws Exception {
+        try (Browser browser = loggedIn(cluster.firstKey);
+                Browser reader = loggedIn(user(browser, "no-restore", "reader"));
+                RpcRuntime rpc = RpcRuntime.start(1, Runnable::run);
+                RpcChannels channels = new RpcChannels(rpc)) {
+            browser.send("bucket-create", "name", "undo");
+            RecoveryGrpc.newBlockingStub(channels.to(cluster.filer.address()))
+                    .configure(ConfigureRetentionRequest.newBuilder()
+                            .setPath("/buckets/undo")
+                            .setWindowSeconds(3600)
+                            .build());
+            browser.put(cluster.filer.address().http() + "/buckets/undo/a%20b.txt", "content");
+            assertThat(browser.send("snapshot-create", "path", "/buckets/undo", "name", "one")
+                            .body())
+                    .contains("/buckets/undo/.snapshot/one");
+            Matcher undo = Pattern.compile("href=\"([^\"]+)\">Undo the deletion")
+                    .matcher(browser.send("objects-delete", "bucket", "undo", "key", "a b.txt")
+                            .body());
+            assertThat(undo.find()).isTrue();
+            assertThat(browser.open(undo.group(1).replace("&amp;", "&")).body())
+                    .contains("/buckets/undo/a b.txt", "Restore all");
+            assertThat(browser.open("objects?bucket=undo&prefix=.snapshot/one/").body())
+                    .contains("a b.txt");
+            assertThat(browser.open("restore?path=/buckets/undo&snapshot=one").body())
+                    .contains("/buckets/undo/a b.txt");
+
+            assertThat(reader.open("deleted?bucket=undo").body()).doesNotContain("a b.txt");
+            assertThat(reader.open("objects?bucket=undo&prefix=.snapshot/one/").statusCode())
+                    .isEqualTo(403);
+            assertThat(reader.send("restore", "path", "/buckets/undo").statusCode())
+                    .isEqualTo(404);
+            assertThat(browser.send("restore", "path", "/buckets/undo").body()).contains("done: 1 restored");
+            assertThat(browser.open("download?bucket=undo&key=a%20b.txt").body())
+                    .isEqualTo("content");
+            assertThat(browser.send("snapshot-delete", "path", "/buckets/undo", "name", "one")
+                            .body())
+                    .contains("No snapshots");
         }
     }
 

@@ -12,6 +12,7 @@ import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.shell.ec.EcCommands;
 import dev.kelpfs.shell.fs.FileCommands;
 import dev.kelpfs.shell.fs.MetadataCommands;
+import dev.kelpfs.shell.fs.RetentionCommands;
 import dev.kelpfs.shell.identity.AccountCommands;
 import dev.kelpfs.shell.identity.ConfigureCommand;
 import dev.kelpfs.shell.identity.ConsoleCommands;
@@ -50,6 +51,7 @@ final class ShellCommands {
                         VolumeServerCommands.all(),
                         FileCommands.all(),
                         MetadataCommands.all(),
+                        RetentionCommands.all(),
                         VolumeCommands.all(),
                         RemoteCommands.all(),
                         EcCommands.all(),

@@ -3,6 +3,7 @@ package dev.kelpfs.filesystem.bucket;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.filesystem.EntryLookup;
 import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.filesystem.object.ObjectVersions;
@@ -213,6 +214,8 @@ final class BucketChanges implements Changes {
             deleteFile(path, view, checked);
             return;
         }
+        if (SnapshotPaths.live(path, files::find).isPresent())
+            throw new NamespaceException(Reason.READ_ONLY, path + " belongs to a snapshot");
         if (pending.containsKey(path) || (current.isEmpty() && view.rules().isVersioned())) return;
         if (current.filter(EntryMode::isDirectory).isPresent()) flush();
         if (view.rules().isVersioned()) deleteDirectory(path, view, checked, mayCommit);
@@ -226,7 +229,7 @@ final class BucketChanges implements Changes {
         // A file that only exists within this transaction is how a client asks for data to be deleted.
         if (options.deletesData() && change.sent().isPresent()) {
             found.index();
-            stored.deleteData(found.ownChunks(change.sent().get()), Entry.getDefaultInstance());
+            stored.deleteData(path, found.ownChunks(change.sent().get()), Entry.getDefaultInstance());
         }
         change.delete(options);
     }
@@ -322,8 +325,8 @@ final class BucketChanges implements Changes {
     }
 
     @Override
-    public void deleteData(List<FileChunk> chunks, Entry successor) {
-        stored.deleteData(chunks, successor);
+    public void deleteData(EntryPath path, List<FileChunk> chunks, Entry successor) {
+        stored.deleteData(path, chunks, successor);
     }
 
     @Override

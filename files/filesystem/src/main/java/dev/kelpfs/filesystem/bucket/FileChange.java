@@ -338,14 +338,14 @@ final class FileChange {
 
     private void putContent(StoredEntries stored, Entry file, Instant now) throws IOException {
         chunkCount = file.getChunksCount();
-        if (copy.isPresent()) stored.changes().deleteData(ownChunks, file);
+        if (copy.isPresent()) stored.changes().deleteData(path, ownChunks, file);
         if (!rules.isVersioned()) {
             stored.put(path, file);
             return;
         }
         if (dropsDraft(now)) {
             view.versions().remove(stored.keepingData(), location, old.orElseThrow());
-            stored.changes().deleteData(old.orElseThrow().entry().getChunksList(), file);
+            stored.changes().deleteData(path, old.orElseThrow().entry().getChunksList(), file);
         }
         if (rules.versioning() == Versioning.SUSPENDED) {
             // Overwriting a noncurrent null version would give the file that version's inode.

@@ -63,9 +63,11 @@ record UndoRecord(List<FileId> chunks, List<StoreChange> inverse) {
                     out.writeBytesNoTag(put.key());
                     out.writeBytesNoTag(before.value(put.key()).orElse(ByteString.EMPTY));
                 }
-                // The records of these journals are never replaced.
+                // The records of these journals are never replaced without a removal first.
                 case StoreChange.Append append
-                when append.journal() == Journal.EVENTS || listsGarbage(append.journal()) -> {
+                when append.journal() == Journal.EVENTS
+                        || append.journal() == Journal.HELD
+                        || listsGarbage(append.journal()) -> {
                     out.write(REMOVE);
                     out.writeStringNoTag(append.journal().name());
                     out.writeInt64NoTag(append.number());

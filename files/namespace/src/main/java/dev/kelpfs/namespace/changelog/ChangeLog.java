@@ -71,6 +71,7 @@ public final class ChangeLog {
     private final OpenUploads uploads = new OpenUploads();
     private final DroppedCollections dropped = new DroppedCollections();
     private final PendingRenames moves;
+    private final RetentionGate retention;
     /** Bound while the calling thread's reads need no further read barrier. */
     private final ScopedValue<Boolean> current = ScopedValue.newInstance();
 
@@ -97,18 +98,32 @@ public final class ChangeLog {
         this.droppedUntilNanos = droppedUntilNanos(store);
         this.moves = new PendingRenames(store);
         this.writer = new LogWriter(store, clock, this::signature, uploads, moves, openedNanos);
+        this.retention = new RetentionGate(store, writer);
         this.commits = new GroupCommit(writer::write, BatchWindow.immediate());
     }
 
     /** Opens the log of a store. A new store gets a random signature. */
     public static ChangeLog open(EntryStore store, InstantSource clock, RandomGenerator random) throws IOException {
+        return open(store, clock, random, Duration.ZERO);
+    }
+
+    /**
+     * Opens the log of a store.
+     *
+     * @param window the retention window if the store is new: it has no entries, and no filer has used it
+     */
+    public static ChangeLog open(EntryStore store, InstantSource clock, RandomGenerator random, Duration window)
+            throws IOException {
         Optional<ByteString> known = store.value(SIGNATURE_KEY);
         int signature =
                 known.isPresent() ? known.get().asReadOnlyByteBuffer().getInt() : random.nextInt(1, Integer.MAX_VALUE);
         if (known.isEmpty()) {
             ByteString value =
                     ByteString.copyFrom(ByteBuffer.allocate(Integer.BYTES).putInt(0, signature));
-            store.apply(List.of(new StoreChange.PutValue(SIGNATURE_KEY, value)));
+            StoreTransaction first = new StoreTransaction(new ReadSet(store, false));
+            first.putValue(SIGNATURE_KEY, value);
+            RetentionPolicy.initialize(store, first, window);
+            store.apply(first.changes);
         }
         // Include the truncation point in case all events were dropped.
         long last = droppedUntilNanos(store);
@@ -324,6 +339,16 @@ public final class ChangeLog {
         commit(barrier);
     }
 
+    /** Returns the retention policy in the local store. */
+    public RetentionPolicy retention() throws IOException {
+        return retention.policy(store, isReplicated());
+    }
+
+    /** Returns the retention policy, and makes the transaction fail if another filer changes it first. */
+    public RetentionPolicy retention(StoreTransaction transaction) throws IOException {
+        return retention.policy(transaction.stored(), transaction.isValidated());
+    }
+
     /** Starts a transaction. */
     public StoreTransaction begin() {
         return begin(1);
@@ -349,6 +374,16 @@ public final class ChangeLog {
      */
     public List<SubscribeMetadataResponse> commit(StoreTransaction transaction) throws IOException {
         Set<FileId> stored = uploads.end(transaction);
+        retention.prepare(transaction);
+        try {
+            return commit(transaction, stored);
+        } finally {
+            retention.ended(transaction);
+        }
+    }
+
+    private List<SubscribeMetadataResponse> commit(StoreTransaction transaction, Set<FileId> stored)
+            throws IOException {
         // Register dropped collections before the commit, because a bucket with the same name could be created right
         // after it.
         for (DataDeletion deletion : transaction.unneeded) {

@@ -260,7 +260,8 @@ final class LogWriter {
         }
         for (FileId id : transaction.uploads) changes.add(uploads.begin(id, next(nowNanos), owner, isOwn));
         for (DataDeletion deletion : transaction.unneeded) {
-            changes.add(new StoreChange.Append(Journal.DELETIONS, next(nowNanos), deletion.toByteString()));
+            Journal journal = deletion.getPath().isEmpty() ? Journal.DELETIONS : Journal.HELD;
+            changes.add(new StoreChange.Append(journal, next(nowNanos), deletion.toByteString()));
         }
         if (transaction.move.isPresent()) {
             long event = waiting.events.getLast().getTsNs();

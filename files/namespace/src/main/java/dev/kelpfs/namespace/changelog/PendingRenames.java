@@ -7,6 +7,7 @@ import dev.kelpfs.namespace.store.JournalRecord;
 import dev.kelpfs.namespace.store.StoreChange;
 import dev.kelpfs.wire.kelp.DirectoryMove;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * change, or subscribers would see the events out of order. Modified only by the log's writer; readable by any thread.
  */
 public final class PendingRenames {
+    private static final Duration WAIT = Duration.ofMillis(100);
+    private static final int MAX_WAITS = 600;
+
     private final EntryStore store;
     /** Pending renames, keyed by the timestamp of the rename event, which is also the journal record number. */
     private final Map<Long, Move> moves = new ConcurrentHashMap<>();
@@ -38,6 +42,8 @@ public final class PendingRenames {
                 case StoreChange.Put put -> covers(put.path());
                 case StoreChange.Delete delete -> overlaps(delete.path());
                 case StoreChange.Move move -> overlaps(move.from()) || overlaps(move.to());
+                // The remaining events would look like changes after a new snapshot or the start of a restore.
+                case StoreChange.PutValue put -> put.key().equals(RetentionPolicy.KEY);
                 default -> false;
             };
         }
@@ -109,6 +115,24 @@ public final class PendingRenames {
     boolean blocks(List<StoreChange> changes) {
         return !moves.isEmpty()
                 && moves.values().stream().anyMatch(move -> changes.stream().anyMatch(move::blocks));
+    }
+
+    /**
+     * Waits until the events of all renames at, above or below a path have been published.
+     *
+     * @throws IOException if that takes longer than a minute
+     */
+    public void awaitNone(EntryPath path) throws IOException {
+        List<StoreChange> probe = List.of(new StoreChange.Delete(path));
+        for (int waits = 0; blocks(probe); waits++) {
+            if (waits == MAX_WAITS) throw new IOException("a directory rename at " + path + " is still in progress");
+            try {
+                awaitEnd(probe, WAIT);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException("interrupted while waiting for a directory rename at " + path);
+            }
+        }
     }
 
     /** Waits until some rename ends or the timeout elapses, unless the changes are no longer blocked. */

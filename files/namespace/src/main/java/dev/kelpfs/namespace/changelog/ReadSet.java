@@ -141,7 +141,7 @@ final class ReadSet implements EntryReader {
         return record;
     }
 
-    private static Optional<ByteString> read(EntryStore store, Journal journal, long number) throws IOException {
+    static Optional<ByteString> read(EntryStore store, Journal journal, long number) throws IOException {
         List<ByteString> found = new ArrayList<>(1);
         store.read(journal, number - 1, next -> {
             if (next.number() == number) found.add(next.bytes());

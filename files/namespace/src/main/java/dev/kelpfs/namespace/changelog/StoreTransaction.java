@@ -29,6 +29,7 @@ public final class StoreTransaction {
 
     private final PendingEntries pending;
     private boolean durable;
+    private int rows;
     final List<StoreChange> changes = new ArrayList<>();
     final List<SubscribeMetadataResponse.Builder> events = new ArrayList<>();
     final List<DataDeletion> unneeded = new ArrayList<>();
@@ -129,6 +130,12 @@ public final class StoreTransaction {
         pending.set(path, Optional.of(entry));
     }
 
+    /** Writes a row of a snapshot. It precedes the other changes, because a move must be the last. */
+    void putRow(EntryPath path, Entry row) {
+        changes.add(rows++, new StoreChange.Put(path, row));
+        pending.set(path, Optional.of(row));
+    }
+
     /** Removes an entry and emits an event. */
     public void delete(EntryPath path, Entry old, boolean deletesData, Origin origin) {
         deleteQuietly(path);
@@ -197,15 +204,21 @@ public final class StoreTransaction {
     }
 
     /**
-     * Schedules data for deletion after the commit.
+     * Releases data that an entry no longer references. The {@link RetentionPolicy} decides when it is deleted.
      *
+     * @param isStaged whether the entry belongs to an incomplete upload
      * @param chunks the chunks that are no longer used
      * @param kept chunks to keep even if a deleted manifest lists them, and manifests whose chunks must be kept
      */
-    public void deleteData(Collection<FileChunk> chunks, Collection<FileChunk> kept) {
+    public void releaseData(
+            EntryPath path, boolean isStaged, Collection<FileChunk> chunks, Collection<FileChunk> kept) {
         if (chunks.isEmpty()) return;
-        unneeded.add(
-                DataDeletion.newBuilder().addAllChunks(chunks).addAllKept(kept).build());
+        unneeded.add(DataDeletion.newBuilder()
+                .setPath(path.toString())
+                .setStaged(isStaged)
+                .addAllChunks(chunks)
+                .addAllKept(kept)
+                .build());
     }
 
     /** Schedules the deletion of data that no entry ever referenced. */
@@ -227,6 +240,14 @@ public final class StoreTransaction {
     /** Schedules the deletion of a collection's empty volumes, after the data deletions that were scheduled earlier. */
     public void pruneCollection(String name) {
         unneeded.add(DataDeletion.newBuilder().setEmptiedCollection(name).build());
+    }
+
+    /** Like {@link #pruneCollection}, once the data that a deleted bucket's window holds has been released. */
+    public void pruneCollectionLater(EntryPath bucket) {
+        unneeded.add(DataDeletion.newBuilder()
+                .setPath(bucket.toString())
+                .setEmptiedCollection(bucket.name())
+                .build());
     }
 
     /** Returns the number of changes so far, which is used to commit large changes in batches. */

@@ -13,5 +13,7 @@ public enum Journal {
     /** What reverts the writes that may reference unsynced data. Empty in a store that is durable on apply. */
     UNDO,
     /** The keys of the clients' change receipts, numbered by the time when each was first written. */
-    SESSIONS
+    SESSIONS,
+    /** Unreferenced data that is kept for restores and snapshots: {@link dev.kelpfs.wire.kelp.DataDeletion}. */
+    HELD
 }

@@ -102,6 +102,8 @@ public enum S3Operation {
     UPLOAD_ACL(ActionKind.WRITE_ACL, "PutObjectAcl"),
     /** Permission to set tags on a new object. */
     UPLOAD_TAGS(ActionKind.TAGGING, "PutObjectTagging"),
+    /** Permission to read from a snapshot, in addition to that for the live key. */
+    READ_SNAPSHOT(ActionKind.ADMIN, "ReadSnapshot"),
     /** Permission to set an ACL on a new bucket. */
     SET_UP_ACL(ActionKind.ADMIN, "PutBucketAcl"),
     SET_UP_OBJECT_LOCK(ActionKind.ADMIN, "PutBucketObjectLockConfiguration"),
@@ -114,7 +116,13 @@ public enum S3Operation {
             .collect(Collectors.toUnmodifiableMap(each -> each.ofLatest, each -> each));
 
     private static final Set<S3Operation> PERMISSION_ONLY = Set.of(
-            UPLOAD_ACL, UPLOAD_TAGS, SET_UP_ACL, SET_UP_OBJECT_LOCK, SET_UP_OWNERSHIP, BYPASS_GOVERNANCE_RETENTION);
+            READ_SNAPSHOT,
+            UPLOAD_ACL,
+            UPLOAD_TAGS,
+            SET_UP_ACL,
+            SET_UP_OBJECT_LOCK,
+            SET_UP_OWNERSHIP,
+            BYPASS_GOVERNANCE_RETENTION);
 
     private final ActionKind action;
 

@@ -107,13 +107,13 @@ public final class Authorizer {
             RequestDocument body,
             Identity caller,
             boolean isAnonymous) {
-        Permissions decisions = (operation, bucket, key) -> {
+        Decisions direct = (operation, bucket, key, liveKey, prefix) -> {
             Optional<Entry> entry = objects.findBucket(bucket);
             if (entry.isEmpty() && !bucket.isEmpty() && !BUCKET_CREATION_OPERATIONS.contains(operation))
                 throw S3Error.NO_SUCH_BUCKET.failure();
             if (entry.isPresent() && !isExpectedOwner(request, operation, entry.get())) return false;
             if (operation == S3Operation.UPLOAD_ACL && grantsOnlyToOwner(headers, entry.orElseThrow())) return true;
-            String path = LISTINGS.contains(operation) ? parameters.text("prefix") : key;
+            String path = LISTINGS.contains(operation) ? prefix : liveKey;
             if (!caller.isWithinActions(operation.action(), bucket, path)) return false;
             ByteString policy = entry.map(
                             found -> found.getExtendedOrDefault(PolicyHandlers.ATTRIBUTE, ByteString.EMPTY))
@@ -130,13 +130,20 @@ public final class Authorizer {
                     || !caller.policies().isEmpty()
                     || !caller.principal().limits().isEmpty();
             if (!isAdminPolicyAccess(operation, caller) && hasPolicies) {
-                String resource =
-                        "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (key.isEmpty() ? "" : "/" + key);
+                boolean isBucket = key.isEmpty() && operation != S3Operation.READ_SNAPSHOT;
+                String resource = "arn:aws:s3:::" + (bucket.isEmpty() ? "*" : bucket) + (isBucket ? "" : "/" + liveKey);
                 // Only bucket policies name principals, so skip resolving them if there is no bucket policy.
                 List<String> principals =
                         policy.isEmpty() ? List.of() : identities.get().principals(caller, isAnonymous);
-                PolicyRequest policyRequest =
-                        new PolicyRequest(principals, operation.policyAction(), resource, keys::values);
+                PolicyRequest policyRequest = new PolicyRequest(
+                        principals,
+                        operation.policyAction(),
+                        resource,
+                        name -> name.equals("s3:prefix")
+                                        && LISTINGS.contains(operation)
+                                        && !prefix.equals(parameters.text("prefix"))
+                                ? List.of(prefix)
+                                : keys.values(name));
                 boolean isAllowedAsOwner = isPolicyOperation(operation)
                         && !isAnonymous
                         && entry.isPresent()
@@ -179,6 +186,13 @@ public final class Authorizer {
             if (entry.isEmpty()) return isSetUp && !isAnonymous && representsAccount(bucket, caller, keys);
             return (!isAnonymous && isAllowedAsOwner(operation.ofLatest(), entry.get(), key, version, caller, keys))
                     || isGranted(operation.ofLatest(), entry.get(), key, version, caller, isAnonymous);
+        };
+        Permissions decisions = (operation, bucket, key) -> {
+            String prefix = LISTINGS.contains(operation) ? parameters.text("prefix") : "";
+            Optional<String> live = SnapshotKeys.live(objects.files(), bucket, key.isEmpty() ? prefix : key);
+            if (live.isEmpty()) return direct.allow(operation, bucket, key, key, prefix);
+            return direct.allow(operation, bucket, key, live.get(), key.isEmpty() ? live.get() : "")
+                    && direct.allow(S3Operation.READ_SNAPSHOT, bucket, key, live.get(), "");
         };
         return new Permissions() {
             @Override
@@ -387,6 +401,19 @@ public final class Authorizer {
         if (object.isEmpty()) return isGranted(S3Operation.LIST_OBJECTS, bucket, "", "", caller, isAnonymous);
         return rules.effective(ObjectAttributes.acl(object.get().entry()))
                 .allows(objectPermission.get(), caller.account(), isAnonymous);
+    }
+
+    @FunctionalInterface
+    private interface Decisions {
+        /**
+         * Returns whether one permission is granted.
+         *
+         * @param key the object whose tags, owner and ACL apply
+         * @param liveKey the key that policies and actions must name; differs for an object in a snapshot
+         * @param prefix the same for the prefix of a listing
+         */
+        boolean allow(S3Operation operation, String bucket, String key, String liveKey, String prefix)
+                throws IOException;
     }
 
     /** Supplies the tags of the target object, or those in the request. */

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * The actions that a bucket policy may reference, including those that this gateway does not support.
- * ListenBucketNotification is a MinIO extension.
+ * ListenBucketNotification is a MinIO extension, and ReadSnapshot is Kelp's.
  *
  * <p>Source: https://docs.aws.amazon.com/service-authorization/latest/reference/list_amazons3.html.
  */
@@ -38,7 +38,7 @@ final class PolicyActions {
             InitiateReplication ListMultipartUploadParts ListObjectAnnotations ListObjectVersionAnnotations
             ObjectOwnerOverrideToBucketOwner PutObject PutObjectAcl PutObjectAnnotation PutObjectLegalHold
             PutObjectRetention PutObjectTagging PutObjectVersionAcl PutObjectVersionAnnotation PutObjectVersionTagging
-            ReplicateDelete ReplicateObject ReplicateObjectAnnotation ReplicateTags RestoreObject UpdateObjectEncryption"""));
+            ReadSnapshot ReplicateDelete ReplicateObject ReplicateObjectAnnotation ReplicateTags RestoreObject UpdateObjectEncryption"""));
 
     private PolicyActions() {}
 

@@ -2,6 +2,7 @@ package dev.kelpfs.sftp.user;
 
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.SecretDirectories;
+import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.nio.FilePermissions;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -52,6 +53,13 @@ record PathPermissions(Map<EntryPath, Set<FilePermissions.Use>> byDirectory) imp
 
     @Override
     public boolean allow(Use use, EntryPath path) {
+        // A snapshot must not reveal what a rule for the live path hides.
+        return isAllowed(use, path)
+                && SnapshotPaths.candidates(path).stream()
+                        .allMatch(snapshots -> isAllowed(use, SnapshotPaths.live(path, snapshots)));
+    }
+
+    private boolean isAllowed(Use use, EntryPath path) {
         boolean isSecret = SecretDirectories.contains(path);
         if (byDirectory.isEmpty()) return !isSecret;
         boolean isAncestor =

@@ -111,7 +111,7 @@ final class S3Objects implements Scenario {
         });
     }
 
-    private static PresignedUrls createBucket(Workspace workspace, Endpoint server, String bucket) throws Exception {
+    static PresignedUrls createBucket(Workspace workspace, Endpoint server, String bucket) throws Exception {
         PresignedUrls urls = new PresignedUrls(
                 server.address(),
                 Servers.ACCESS_KEY,

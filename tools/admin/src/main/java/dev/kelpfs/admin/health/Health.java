@@ -75,6 +75,8 @@ public record Health(Optional<String> failure, MasterReports masters, Corruption
             List<ServerAddress> filers = Members.addresses(masters, "filer", group);
             hasFilers |= !filers.isEmpty();
             problems.addAll(FilerGroupHealth.fetch(masters.servers(), filers).problems());
+            if (!filers.isEmpty())
+                Evictions.problem(masters.servers(), filers.getFirst()).ifPresent(problems::add);
         }
         problems.addAll(VolumeChecks.problems(cluster, hasFilers));
         return new Health(Optional.empty(), reports, corruption, problems);

@@ -5,6 +5,7 @@ import dev.kelpfs.admin.ProgressMeter;
 import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.admin.backup.ClusterBackup;
 import dev.kelpfs.admin.backup.SavedCluster;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.ClusterFlags;
 import dev.kelpfs.cli.command.Command;
@@ -15,6 +16,7 @@ import dev.kelpfs.cli.command.OutputFormat;
 import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.client.ClientOptions;
+import dev.kelpfs.core.ServerAddress;
 import dev.kelpfs.core.config.LocalPath;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.filerclient.FilerClient;
@@ -60,6 +62,10 @@ public final class ClusterBackupCommand {
                         SavedCluster.open(environment(invocation.context()), directory(invocation), channels);
                 ShardBackup shards = ShardBackup.open(saved.shards(), environment(invocation.context()), channels)) {
 
+            ServerAddress first = ServerAddress.parseList(invocation.flags().text(FILER.name()))
+                    .getFirst();
+            RecoveryClient.copyWarning(channels, first)
+                    .ifPresent(invocation.context().err()::println);
             ClusterBackup.Report report = new ClusterBackup(
                             saved, filer, masters(invocation, cluster, channels), shards, reporter(invocation, tool))
                     .run();

@@ -1,5 +1,6 @@
 package dev.kelpfs.cli.server;
 
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.cli.command.ClusterAccess;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
@@ -42,6 +43,7 @@ final class CopyCommands {
                                 context.clock(),
                                 context.ticker(),
                                 context.random().get()))) {
+            RecoveryClient.copyWarning(channels, filer(invocation)).ifPresent(context.err()::println);
             return work.run(migration.copy());
         }
     }

@@ -9,6 +9,7 @@ import dev.kelpfs.console.page.Table;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,6 +22,9 @@ import software.amazon.awssdk.services.s3.model.S3Object;
 public final class ObjectList {
     /** Rows per page; more would slow browsers down. */
     private static final int ROWS = 200;
+
+    /** How far the filer's clock may be behind the console's for an undo to find the deletion. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(2);
 
     private final UserStorage storage;
     private final BucketPermissions permissions;
@@ -71,7 +75,7 @@ public final class ObjectList {
                 Html.of(
                         """
                 {}
-                <p><a href="{}">Bucket settings</a></p>
+                <p><a href="{}">Bucket settings</a> · <a href="{}">{}</a></p>
                 <form method="get" action="objects" class="line"><input type="hidden" name="bucket" value="{}">
                 <input type="search" name="prefix" value="{}" aria-label="Find objects by prefix"
                 placeholder="Find objects by prefix">
@@ -80,6 +84,9 @@ public final class ObjectList {
                 """,
                         path(bucket, prefix),
                         PageLinks.to("bucket", "name", bucket),
+                        PageLinks.to(
+                                "deleted", "bucket", bucket, "prefix", prefix, "since", context.parameter("deleted")),
+                        context.parameter("deleted").isEmpty() ? "Show deleted objects" : "Undo the deletion",
                         bucket,
                         prefix,
                         mayWrite ? uploads(bucket, prefix) : Html.NONE,
@@ -185,6 +192,8 @@ public final class ObjectList {
                             .map(key -> ObjectIdentifier.builder().key(key).build())
                             .toList());
         for (String folder : folders) deleter.deletePrefix(bucket, folder);
-        return context.done(Amounts.count(keys.size() + (long) folders.size(), "item") + " deleted.", back);
+        return context.done(
+                Amounts.count(keys.size() + (long) folders.size(), "item") + " deleted.",
+                back + "&deleted=" + context.now().minus(MAX_CLOCK_SKEW));
     }
 }

@@ -26,6 +26,10 @@ public record LoginSession(ConsoleSession stored, AccessKey key, Identity identi
         READ("kelp:Read"),
         /** Repair and move volumes. */
         REPAIR("kelp:Repair"),
+        /** List and restore deleted files in any bucket, and create snapshots. */
+        RESTORE("kelp:Restore"),
+        /** Delete snapshots. */
+        PURGE("kelp:Purge"),
         /** All other cluster operations. */
         CONFIGURE("kelp:Configure");
 

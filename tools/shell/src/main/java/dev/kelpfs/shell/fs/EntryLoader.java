@@ -5,6 +5,7 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.MetadataFile;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.shell.command.CommandRun;
@@ -108,13 +109,17 @@ final class EntryLoader {
 
     private ReferencedChunks usedData() throws IOException {
         try (Progress progress = run.progress("reading metadata", "entries")) {
-            return new ReferencedChunks(filer, run.admin().random(), progress);
+            return new ReferencedChunks(
+                    filer, RecoveryClient.of(run.admin()), run.admin().random(), progress);
         }
     }
 
     private void create(String directory, Entry entry, ReferencedChunks used) {
         try {
-            if (used.isUsedByAnotherFile(directory, entry)) {
+            if (used.isHeld(entry)) {
+                failed(EntryWalk.join(directory, entry.getName())
+                        + " was deleted or overwritten since it was saved; use fs.undelete or fs.restore");
+            } else if (used.isUsedByAnotherFile(directory, entry)) {
                 failed(EntryWalk.join(directory, entry.getName())
                         + " has been moved since it was saved; its data now belongs to another file");
             } else if (createOrReplace(directory, entry)) {

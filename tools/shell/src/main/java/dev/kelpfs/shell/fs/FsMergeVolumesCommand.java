@@ -3,6 +3,7 @@ package dev.kelpfs.shell.fs;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
 import dev.kelpfs.admin.files.EntryWalk;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
@@ -79,6 +80,10 @@ final class FsMergeVolumesCommand {
             new EntryWalk(filer, progress).below(root, mover);
         }
         run.out().println("moved " + moved[0] + " chunks");
+        if (RecoveryClient.of(run.admin()).statusIfSupported().getHeldCount() > 0)
+            run.out()
+                    .println(
+                            "drained volumes keep their held data until its window ends and its snapshots are deleted; see fs.retention");
         if (!skipped.isEmpty()) throw new CommandException("skipped: " + String.join("; ", skipped));
     }
 

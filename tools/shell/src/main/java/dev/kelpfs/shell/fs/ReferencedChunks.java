@@ -2,6 +2,7 @@ package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.PastChanges;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.filerclient.FilerClient;
@@ -23,21 +24,27 @@ final class ReferencedChunks implements AutoCloseable {
     /** Guarded by {@code this}. */
     private final ReferencedFiles chunks;
 
+    /** The chunks of deleted files that the filer still holds. Guarded by {@code this}. */
+    private final ReferencedFiles held;
+
     /**
      * Scans all entries, then replays the change log from the start of the scan (if the filer supports it), so that
      * concurrently moved entries are not missed.
      *
      * @param progress counts the scanned entries
      */
-    ReferencedChunks(FilerClient filer, RandomGenerator random, Progress progress) throws IOException {
+    ReferencedChunks(FilerClient filer, RecoveryClient recovery, RandomGenerator random, Progress progress)
+            throws IOException {
         this.filer = filer;
         this.chunks = new ReferencedFiles(random);
+        this.held = new ReferencedFiles(random);
         try {
             long start = filer.latestChangeNanos();
             new EntryWalk(filer, progress).below("/", (directory, entry) -> add(entry));
+            recovery.visitHeld(chunk -> ChunkIds.of(chunk).ifPresent(id -> held.add(id.volume(), id.key())));
             PastChanges.entries(filer, start, (directory, entry) -> add(entry));
         } catch (IOException | RuntimeException e) {
-            chunks.close();
+            close();
             throw e;
         }
     }
@@ -59,6 +66,11 @@ final class ReferencedChunks implements AutoCloseable {
                         .isEmpty();
     }
 
+    /** Returns whether an entry's data belongs to a deleted file, and so will be deleted when its window ends. */
+    synchronized boolean isHeld(Entry entry) {
+        return ids(entry).anyMatch(id -> held.contains(id.volume(), id.key().bits()) && !isUsed(id));
+    }
+
     private synchronized boolean isUsed(FileId id) {
         return chunks.contains(id.volume(), id.key().bits());
     }
@@ -74,5 +86,6 @@ final class ReferencedChunks implements AutoCloseable {
     @Override
     public synchronized void close() {
         chunks.close();
+        held.close();
     }
 }

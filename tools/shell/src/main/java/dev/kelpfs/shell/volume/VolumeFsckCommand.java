@@ -2,6 +2,7 @@ package dev.kelpfs.shell.volume;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.admin.files.RecoveryClient;
 import dev.kelpfs.admin.health.OfflineFiler;
 import dev.kelpfs.core.CollectionName;
 import dev.kelpfs.core.ServerAddress;
@@ -86,7 +87,9 @@ final class VolumeFsckCommand {
             long files;
             try (Progress progress = run.progress("scanning metadata", "chunks")
                     .withTotal(CollectionTotals.files(run.admin().masters().cluster()), 0)) {
-                files = new FilerReferences(run.admin().filer().client(), references, progress).collect();
+                files = new FilerReferences(
+                                run.admin().filer().client(), RecoveryClient.of(run.admin()), references, progress)
+                        .collect();
             }
             if (!run.wantsJson()) run.out().println("the filer has " + files + " files");
             // Check again, since the scan can take hours: a filer that went offline in the meantime would be silently
@@ -96,7 +99,9 @@ final class VolumeFsckCommand {
             for (ServerAddress other : run.admin().filer().others(known)) {
                 try (FilerClient filer = run.admin().filer().connect(other);
                         Progress progress = run.progress("scanning metadata on " + other, "chunks")) {
-                    long otherFiles = new FilerReferences(filer, references, progress).collect();
+                    long otherFiles = new FilerReferences(
+                                    filer, new RecoveryClient(run.admin(), other), references, progress)
+                            .collect();
                     if (!run.wantsJson())
                         run.out().println("filer " + other + " (separate metadata store) has " + otherFiles + " files");
                 }

@@ -1,0 +1,106 @@
+package dev.kelpfs.filer.recovery;
+
+import dev.kelpfs.client.KelpClient;
+import dev.kelpfs.core.VolumeId;
+import dev.kelpfs.namespace.NamespaceException;
+import dev.kelpfs.namespace.recovery.Recovery;
+import dev.kelpfs.wire.kelp.HeldUsage;
+import dev.kelpfs.wire.kelp.RecoveryStatus;
+import dev.kelpfs.wire.kelp.RecoveryStatusRequest;
+import dev.kelpfs.wire.kelp.RetentionState;
+import dev.kelpfs.wire.master.VacuumVolumeRequest;
+import dev.kelpfs.wire.master.VolumeInformationMessage;
+import dev.kelpfs.wire.master.VolumeListRequest;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** Gives up held data when the cluster is short of space, and has the masters vacuum it. Confined to one thread. */
+final class Eviction {
+    private static final Duration MIN_INTERVAL = Duration.ofSeconds(2);
+
+    /** Listing the volumes is not free, so large clusters are checked less often. */
+    private static final long MILLIS_PER_VOLUME = 2;
+
+    /** How long evicted data takes to be deleted and to show as garbage in the heartbeats. */
+    private static final Duration SETTLE_TIME = Duration.ofSeconds(15);
+
+    /** How long after an eviction the volumes that lack space are vacuumed ahead of the masters' schedule. */
+    private static final Duration VACUUM_PERIOD = Duration.ofMinutes(10);
+
+    private static final float MIN_GARBAGE = 0.02f;
+
+    private final Recovery recovery;
+    private final KelpClient masters;
+    private Duration interval = MIN_INTERVAL;
+
+    Eviction(Recovery recovery, KelpClient masters) {
+        this.recovery = recovery;
+        this.masters = masters;
+    }
+
+    /** Returns the time until the next {@link #check}. */
+    Duration interval() {
+        return interval;
+    }
+
+    void check() throws NamespaceException, IOException {
+        RecoveryStatus status = recovery.status(RecoveryStatusRequest.getDefaultInstance());
+        RetentionState state = status.getState();
+        Duration sinceEviction = Duration.ofNanos(status.getNowNanos() - state.getEvictedAtNanos());
+        boolean vacuums = sinceEviction.compareTo(VACUUM_PERIOD) < 0;
+        if (state.getStrict() || (status.getHeldCount() == 0 && !vacuums)) return;
+        SpaceShortage shortage = SpaceShortage.of(
+                masters.callLeader(
+                        "volume listing", master -> master.volumeList(VolumeListRequest.getDefaultInstance())),
+                state.getReservePercent());
+        interval = MIN_INTERVAL.plusMillis(MILLIS_PER_VOLUME
+                * shortage.slotsByCollection().values().stream()
+                        .mapToLong(Long::longValue)
+                        .sum());
+        if (sinceEviction.compareTo(SETTLE_TIME) > 0) evict(shortage, status.getHeldList());
+        if (vacuums) vacuum(shortage);
+    }
+
+    private void evict(SpaceShortage shortage, List<HeldUsage> held) throws NamespaceException, IOException {
+        long slots = shortage.slots();
+        for (HeldUsage usage : held) {
+            // Only a deleted bucket gives its slots back.
+            long occupied = shortage.slotsByCollection().getOrDefault(usage.getBucket(), 0L);
+            if (slots <= 0 || occupied == 0 || usage.getBucket().isEmpty() || recovery.hasBucket(usage.getBucket()))
+                continue;
+            if (recovery.evictBucket(usage.getBucket()) > 0) slots -= occupied;
+        }
+        if (slots <= 0 && shortage.slots() > 0) return;
+        // Pools share replicated volumes, so what one evicts may already be enough for the next.
+        Set<VolumeId> relieved = new HashSet<>();
+        for (SpaceShortage.Pool pool : shortage.pools()) {
+            if (pool.bytes() > 0
+                    && Collections.disjoint(relieved, pool.ids())
+                    && recovery.evict(pool.ids(), pool.bytes()) > 0) relieved.addAll(pool.ids());
+        }
+    }
+
+    /** Vacuums the volume with the most garbage, so that a check never waits for more than one. */
+    private void vacuum(SpaceShortage shortage) throws IOException {
+        Optional<VolumeInformationMessage> volume = shortage.pools().stream()
+                .flatMap(pool -> pool.volumes().stream())
+                .filter(each -> each.getDeletedByteCount() > each.getSize() * (double) MIN_GARBAGE)
+                .max(Comparator.comparingLong(VolumeInformationMessage::getDeletedByteCount));
+        if (volume.isEmpty()) return;
+        VacuumVolumeRequest request = VacuumVolumeRequest.newBuilder()
+                .setVolumeId(volume.get().getId())
+                .setGarbageThreshold(MIN_GARBAGE)
+                .build();
+        masters.callLeader(
+                "vacuum of volume " + volume.get().getId(),
+                master -> master.withDeadlineAfter(VACUUM_PERIOD.toSeconds(), TimeUnit.SECONDS)
+                        .vacuumVolume(request));
+    }
+}

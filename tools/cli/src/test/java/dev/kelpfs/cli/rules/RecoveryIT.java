@@ -1,0 +1,173 @@
+package dev.kelpfs.cli.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.protobuf.ByteString;
+import dev.kelpfs.cli.client.InProcessCluster;
+import dev.kelpfs.disk.real.RealDisk;
+import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.testkit.Await;
+import dev.kelpfs.testkit.TestDirectory;
+import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FileChunk;
+import dev.kelpfs.wire.filer.UpdateEntryRequest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** Recovers, through the shell, what each protocol has deleted, and reads snapshots through each protocol. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class RecoveryIT {
+    private final TestDirectory directory = TestDirectory.create("recovery");
+    private final AllProtocolsCluster cluster = new AllProtocolsCluster(directory, RealDisk.create());
+    private final ProtocolAdapter http = cluster.protocols().getFirst();
+
+    RecoveryIT() throws Exception {
+        shell("fs.retention -window=1h -strict");
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        try (directory) {
+            cluster.close();
+        }
+    }
+
+    private String shell(String line) throws Exception {
+        InProcessCluster.ShellResult result = cluster.servers().shell(line);
+        assertThat(result.succeeded()).as("%s: %s", line, result).isTrue();
+        return result.out();
+    }
+
+    private static String read(ProtocolAdapter protocol, String path) throws Exception {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        protocol.read(path, 0, Operation.CONTENT.length(), out);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private FileChunk upload(String path) throws Exception {
+        http.run(Operation.UPLOAD, "", path);
+        return cluster.filer().find(path).orElseThrow().getChunks(0);
+    }
+
+    private boolean isStored(FileChunk chunk) throws IOException {
+        return cluster.filer().data().isStored(ChunkIds.of(chunk).orElseThrow());
+    }
+
+    @Test
+    void deletedFilesAndBucketsSurviveFsckAndVacuum() throws Exception {
+        List<String> paths = new ArrayList<>();
+        for (ProtocolAdapter protocol : cluster.protocols()) {
+            if (protocol.unsupported().contains(Operation.DELETE)) continue;
+            paths.add("/buckets/undelete/file" + paths.size());
+            upload(paths.getLast());
+            protocol.run(Operation.DELETE, paths.getLast(), "");
+        }
+        shell("lock; s3.bucket.delete -name=undelete");
+        Path saved = directory.resolve("saved.meta");
+        upload("/saved/file");
+        shell("fs.meta.save -o=" + saved + " /saved; fs.rm /saved/file");
+        assertThat(cluster.servers().shell("lock; fs.meta.load " + saved).toString())
+                .contains("use fs.undelete");
+        assertThat(shell("fs.deleted -since=1h /buckets/undelete")).contains(paths);
+        assertThat(shell("fs.retention"))
+                .contains("held in bucket undelete: " + paths.size() * Operation.CONTENT.length());
+        assertThat(
+                        shell(
+                                "lock; volume.fsck -cutoffTimeAgo=0 -reallyDeleteFromVolume -collection=undelete; volume.vacuum -garbageThreshold=0.0001"))
+                .contains("no orphan data");
+
+        String undo = shell("fs.undelete /buckets/undelete")
+                .lines()
+                .filter(line -> line.startsWith("to undo: "))
+                .findAny()
+                .orElseThrow();
+        for (String path : paths) assertThat(read(http, path)).isEqualTo(Operation.CONTENT);
+        FileChunk chunk = cluster.filer().find(paths.getFirst()).orElseThrow().getChunks(0);
+        shell(undo.substring("to undo: ".length()));
+        assertThat(cluster.filer().find("/buckets/undelete")).isEmpty();
+
+        shell("lock; fs.purge /buckets/undelete");
+        Await.until("purged data is deleted", Await.MAX_TIMEOUT, () -> !isStored(chunk));
+        Await.until(
+                "the bucket's volumes are deleted",
+                Await.MAX_TIMEOUT,
+                () -> !shell("collection.list").contains("undelete"));
+        assertThat(cluster.servers()
+                        .shell("fs.restore -at=2h /buckets/undelete")
+                        .err())
+                .contains("the earliest time is");
+    }
+
+    @Test
+    void snapshotIsReadOnlyAndAuthorizedOnEveryProtocol() throws Exception {
+        for (String name : List.of("open", "secret", "recent")) upload("/buckets/shots/" + name + "/file");
+        Entry bucket = cluster.filer().find("/buckets/shots").orElseThrow().toBuilder()
+                .putExtended("s3-bucket-policy", ByteString.copyFromUtf8("""
+                        {"Statement": [
+                         {"Effect": "Deny", "Principal": "*", "Action": "s3:GetObject", "Resource": "arn:aws:s3:::shots/secret/*"},
+                         {"Effect": "Deny", "Principal": "*", "Action": "s3:ReadSnapshot", "Resource": "arn:aws:s3:::shots/recent/*"}]}"""))
+                .build();
+        cluster.filer()
+                .update(UpdateEntryRequest.newBuilder()
+                        .setDirectory("/buckets")
+                        .setEntry(bucket)
+                        .build());
+        shell("fs.snapshot.create -name=one /buckets/shots");
+        http.run(Operation.DELETE, "/buckets/shots/open/file", "");
+
+        String shown = "/buckets/shots/.snapshot/one/";
+        for (ProtocolAdapter protocol : cluster.protocols()) {
+            assertThat(read(protocol, shown + "open/file")).as(protocol.name()).isEqualTo(Operation.CONTENT);
+            for (Operation change : List.of(Operation.UPLOAD, Operation.DELETE)) {
+                if (protocol.unsupported().contains(change)) continue;
+                boolean isDelete = change == Operation.DELETE;
+                assertThatThrownBy(
+                                () -> protocol.run(
+                                        change, isDelete ? shown + "recent/file" : "", isDelete ? "" : shown + "new"),
+                                "%s %s",
+                                protocol.name(),
+                                change)
+                        .isNotNull();
+            }
+            if (!protocol.hasUsers()) continue;
+            assertThat(read(protocol, "/buckets/shots/recent/file")).isEqualTo(Operation.CONTENT);
+            for (String denied : List.of("secret", "recent"))
+                assertThatThrownBy(() -> read(protocol, shown + denied + "/file"), "%s %s", protocol.name(), denied)
+                        .isNotNull();
+        }
+        assertThat(shell("fs.ls -a /buckets/shots")).doesNotContain(".snapshot");
+        assertThat(shell("fs.snapshot.diff -from=one /buckets/shots")).contains("deleted /buckets/shots/open/file");
+        assertThat(shell("fs.snapshot.list /")).contains("alone holds " + Operation.CONTENT.length());
+        shell(
+                "fs.restore -snapshot=one -to=/restored -apply /buckets/shots/open; lock; fs.snapshot.delete -name=one /buckets/shots");
+        assertThat(read(http, "/restored/file")).isEqualTo(Operation.CONTENT);
+    }
+
+    @Test
+    void lowDiskEvictsHeldDataAndIsReported() throws Exception {
+        FileStore disk = Files.getFileStore(directory.path());
+        assumeTrue(disk.getUsableSpace() < disk.getTotalSpace() * 0.85, "the disk is nearly empty");
+        FileChunk chunk = upload("/evicted");
+        http.run(Operation.DELETE, "/evicted", "");
+        shell("fs.retention -strict=false -reserve=90");
+        try {
+            Await.until("held data is evicted", Await.MAX_TIMEOUT, () -> !isStored(chunk));
+        } finally {
+            shell("fs.retention -strict");
+        }
+        assertThat(cluster.servers().shell("cluster.check").out())
+                .contains("was evicted before the end of its retention window");
+        assertThat(cluster.servers().shell("fs.undelete /evicted").err()).contains("nothing was changed");
+    }
+}
