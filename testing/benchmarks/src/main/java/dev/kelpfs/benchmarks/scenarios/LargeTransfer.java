@@ -1,11 +1,11 @@
 package dev.kelpfs.benchmarks.scenarios;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kelpfs.benchmarks.runner.Endpoint;
 import dev.kelpfs.benchmarks.runner.Figure;
 import dev.kelpfs.benchmarks.runner.HttpFiles;
-import dev.kelpfs.benchmarks.runner.ResponseParser;
 import dev.kelpfs.benchmarks.runner.Run;
 import dev.kelpfs.testkit.Seed;
 import java.io.EOFException;
@@ -14,6 +14,8 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.WritableByteChannel;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A minimal HTTP client on one blocking connection, which discards what it reads so that the server is what limits the
@@ -21,6 +23,9 @@ import java.nio.channels.WritableByteChannel;
  */
 final class LargeTransfer implements AutoCloseable {
     private static final int MIB = 1 << 20;
+    private static final int MAX_HEAD_BYTES = 8 << 10;
+    private static final Pattern HEAD = Pattern.compile("(?s)HTTP/1.1 (\\d{3}).*?\r\n\r\n");
+    private static final Pattern CONTENT_LENGTH = Pattern.compile("(?im)^content-length: *(\\d+)");
     private static final ByteBuffer WINDOW = ByteBuffer.allocateDirect(MIB);
     private static final ByteBuffer CONTENT =
             ByteBuffer.allocateDirect(MIB).put(new Seed(1).bytes(MIB)).flip();
@@ -78,16 +83,28 @@ final class LargeTransfer implements AutoCloseable {
     }
 
     private long receive(String target) throws IOException {
-        ResponseParser parser = new ResponseParser();
-
-        int status = 0;
-        while (status == 0) {
-            if (channel.read(WINDOW.clear()) < 0) throw new EOFException(target + ": the server closed the connection");
-
-            status = parser.accept(WINDOW.flip());
+        WINDOW.clear();
+        Matcher head = HEAD.matcher("");
+        while (!head.lookingAt()) {
+            if (WINDOW.position() > MAX_HEAD_BYTES)
+                throw new IOException(target + ": the response has no HTTP/1.1 header");
+            read(target);
+            head.reset(ISO_8859_1.decode(WINDOW.slice(0, Math.min(WINDOW.position(), MAX_HEAD_BYTES))));
         }
-        if (status / 100 != 2) throw new IOException(target + " returned " + status);
-        return parser.contentLength();
+        if (!head.group(1).startsWith("2")) throw new IOException(target + " returned " + head.group(1));
+        Matcher length = CONTENT_LENGTH.matcher(head.group());
+        if (!length.find()) throw new IOException(target + ": the response has no Content-Length");
+
+        long bytes = Long.parseLong(length.group(1));
+        for (long received = WINDOW.position() - head.end(); received < bytes; received += WINDOW.position()) {
+            WINDOW.clear();
+            read(target);
+        }
+        return bytes;
+    }
+
+    private void read(String target) throws IOException {
+        if (channel.read(WINDOW) < 0) throw new EOFException(target + ": the server closed the connection");
     }
 
     @Override
