@@ -3,6 +3,7 @@ package dev.kelpfs.console.login;
 import static java.util.Objects.requireNonNull;
 
 import dev.kelpfs.admin.ConsoleSession;
+import dev.kelpfs.core.Caches;
 import dev.kelpfs.core.Interrupts;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +40,8 @@ final class SessionFiles {
 
     private final FileTree files;
     private final InstantSource clock;
-    private final Map<String, CachedSession> cache = new ConcurrentHashMap<>();
+    private final Map<String, CachedSession> cache =
+            Caches.<String, CachedSession>bounded(MAX_CACHED).asMap();
     private final AtomicBoolean isUnreachable = new AtomicBoolean();
     private final AtomicBoolean isProbing = new AtomicBoolean();
 
@@ -116,7 +117,7 @@ final class SessionFiles {
     }
 
     private void remember(ConsoleSession session, boolean isStored) {
-        if (cache.size() >= MAX_CACHED) cache.clear();
+
         cache.put(session.id(), new CachedSession(session, isStored));
     }
 

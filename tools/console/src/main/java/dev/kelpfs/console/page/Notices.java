@@ -1,17 +1,18 @@
 package dev.kelpfs.console.page;
 
+import dev.kelpfs.core.Caches;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Flash messages: the outcome of an action, shown on the session's next page. Thread-safe. */
 public final class Notices {
     private static final int MAX_NOTICES = 1000;
 
-    private final Map<String, String> bySession = new ConcurrentHashMap<>();
+    private final Map<String, String> bySession =
+            Caches.<String, String>bounded(MAX_NOTICES).asMap();
 
     void put(String session, String message) {
-        if (bySession.size() >= MAX_NOTICES) bySession.clear();
+
         bySession.put(session, message);
     }
 
