@@ -13,7 +13,6 @@ import dev.kelpfs.cli.command.FilerAccess;
 import dev.kelpfs.cli.command.InvalidArgumentsException;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.OutputFormat;
-import dev.kelpfs.cli.command.ProcessContext;
 import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.client.ClientOptions;
 import dev.kelpfs.core.ServerAddress;
@@ -22,7 +21,6 @@ import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.rpc.RpcChannels;
-import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.volume.ec.ShardBackup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -59,8 +57,9 @@ public final class ClusterBackupCommand {
         try (RpcChannels channels = ClusterAccess.channels(cluster.tls());
                 FilerClient filer = FilerAccess.connect(invocation, tool, FILER.name());
                 SavedCluster saved =
-                        SavedCluster.open(environment(invocation.context()), directory(invocation), channels);
-                ShardBackup shards = ShardBackup.open(saved.shards(), environment(invocation.context()), channels)) {
+                        SavedCluster.open(invocation.context().storage(), directory(invocation), channels);
+                ShardBackup shards =
+                        ShardBackup.open(saved.shards(), invocation.context().storage(), channels)) {
 
             ServerAddress first = ServerAddress.parseList(invocation.flags().text(FILER.name()))
                     .getFirst();
@@ -95,14 +94,6 @@ public final class ClusterBackupCommand {
 
     static MasterRpc masters(Invocation invocation, ClientOptions cluster, RpcChannels channels) {
         return new MasterRpc(cluster.masters(), channels, invocation.context().ticker(), MasterRpc.SHORT_TIMEOUT);
-    }
-
-    static StoreEnvironment environment(ProcessContext context) {
-        return new StoreEnvironment(
-                context.disk().get(),
-                context.clock(),
-                context.ticker(),
-                context.random().get());
     }
 
     static Reporter reporter(Invocation invocation, ToolRun tool) {

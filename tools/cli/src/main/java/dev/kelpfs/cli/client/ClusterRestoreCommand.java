@@ -43,14 +43,12 @@ public final class ClusterRestoreCommand {
         try (RpcChannels channels = ClusterAccess.channels(cluster.tls());
                 FilerClient filer = FilerAccess.connect(invocation, tool, ClusterBackupCommand.FILER.name());
                 SavedCluster saved = SavedCluster.open(
-                        ClusterBackupCommand.environment(invocation.context()),
-                        ClusterBackupCommand.directory(invocation),
-                        channels)) {
+                        invocation.context().storage(), ClusterBackupCommand.directory(invocation), channels)) {
             ClusterRestore restore = new ClusterRestore(
                     saved,
                     filer,
                     ClusterBackupCommand.masters(invocation, cluster, channels),
-                    ClusterBackupCommand.environment(invocation.context()),
+                    invocation.context().storage(),
                     ClusterBackupCommand.reporter(invocation, tool));
             return restore.run(invocation.flags().isOn(SKIPS_LOST.name()));
         }

@@ -4,6 +4,7 @@ import dev.kelpfs.core.Ticker;
 import dev.kelpfs.core.config.TextFileReader;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.shell.command.ProgressScreen;
+import dev.kelpfs.storage.StoreEnvironment;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -43,5 +44,10 @@ public record ProcessContext(
         Signals signals) {
     public ProcessContext {
         environment = Map.copyOf(environment);
+    }
+
+    /** Returns what a command needs to open volumes on the local disk. */
+    public StoreEnvironment storage() {
+        return new StoreEnvironment(disk.get(), clock, ticker, random.get());
     }
 }

@@ -57,11 +57,7 @@ public final class BackupCommand {
         Disk disk = invocation.context().disk().get();
         if (!disk.isDirectory(directory)) throw new IOException("-dir=" + directory + " is not a directory");
         ClientOptions cluster = ClusterFlags.options(tool, invocation.flags().text(ClusterFlags.MASTER.name()));
-        StoreEnvironment environment = new StoreEnvironment(
-                disk,
-                invocation.context().clock(),
-                invocation.context().ticker(),
-                invocation.context().random().get());
+        StoreEnvironment environment = invocation.context().storage();
         try (RpcChannels channels = ClusterAccess.channels(cluster.tls());
                 VolumeBackup backup = VolumeBackup.open(directory, environment, channels)) {
             MasterRpc masters =

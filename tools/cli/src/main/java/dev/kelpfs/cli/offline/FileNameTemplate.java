@@ -1,9 +1,10 @@
 package dev.kelpfs.cli.offline;
 
 import dev.kelpfs.cli.command.InvalidArgumentsException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,21 +17,8 @@ final class FileNameTemplate {
 
     private static final Pattern FIELD = Pattern.compile("\\{\\{-?\\s*\\.([A-Za-z]+)\\s*-?}}");
     private static final Pattern UNMATCHED_BRACES = Pattern.compile("\\{\\{|}}");
-
-    private enum Field {
-        ID,
-        NAME,
-        MIME,
-        KEY,
-        EXT
-    }
-
-    /** Literal text or a field reference. */
-    private sealed interface Part {
-        record Text(String text) implements Part {}
-
-        record Value(Field field) implements Part {}
-    }
+    private static final Map<String, Function<Values, String>> FIELDS = Map.of(
+            "Id", Values::id, "Name", Values::name, "Mime", Values::mime, "Key", Values::key, "Ext", Values::extension);
 
     /**
      * The template field values for one file.
@@ -42,65 +30,39 @@ final class FileNameTemplate {
      */
     record Values(String id, String name, String mime, String key, String extension) {}
 
-    private final List<Part> parts;
+    private final String text;
 
-    private FileNameTemplate(List<Part> parts) {
-        this.parts = List.copyOf(parts);
+    private FileNameTemplate(String text) {
+        this.text = text;
     }
 
     static FileNameTemplate parse(String text) throws InvalidArgumentsException {
-        List<Part> parts = new ArrayList<>();
-        Matcher fields = FIELD.matcher(text);
-        int at = 0;
-        while (fields.find()) {
-            addText(parts, text.substring(at, fields.start()));
-            parts.add(new Part.Value(field(fields.group(1))));
-            at = fields.end();
-        }
-        addText(parts, text.substring(at));
-        if (parts.isEmpty()) throw new InvalidArgumentsException("-fileNameFormat must not be empty");
-        return new FileNameTemplate(parts);
-    }
-
-    private static void addText(List<Part> parts, String text) throws InvalidArgumentsException {
-        if (UNMATCHED_BRACES.matcher(text).find()) {
+        if (text.isEmpty()) throw new InvalidArgumentsException("-fileNameFormat must not be empty");
+        for (String literal : FIELD.split(text, -1)) {
+            if (!UNMATCHED_BRACES.matcher(literal).find()) continue;
             throw new InvalidArgumentsException(
-                    "-fileNameFormat supports only {{.Id}}, {{.Name}}, {{.Ext}}, {{.Mime}} and {{.Key}}, got \"" + text
-                            + "\"");
+                    "-fileNameFormat supports only {{.Id}}, {{.Name}}, {{.Ext}}, {{.Mime}} and {{.Key}}, got \""
+                            + literal + "\"");
         }
-        if (!text.isEmpty()) parts.add(new Part.Text(text));
-    }
-
-    private static Field field(String name) throws InvalidArgumentsException {
-        for (Field field : Field.values()) {
-            String known = field.name().charAt(0) + field.name().substring(1).toLowerCase(Locale.ROOT);
-            if (known.equals(name)) return field;
+        for (Matcher field = FIELD.matcher(text); field.find(); ) {
+            if (FIELDS.containsKey(field.group(1))) continue;
+            throw new InvalidArgumentsException(
+                    "-fileNameFormat supports only the fields Id, Name, Ext, Mime and Key, got {{." + field.group(1)
+                            + "}}");
         }
-        throw new InvalidArgumentsException(
-                "-fileNameFormat supports only the fields Id, Name, Ext, Mime and Key, got {{." + name + "}}");
+        return new FileNameTemplate(text);
     }
 
     /** Returns whether distinct files always get distinct names. */
     boolean isUnique() {
-        return parts.contains(new Part.Value(Field.ID)) || parts.contains(new Part.Value(Field.KEY));
+        return FIELD.matcher(text)
+                .results()
+                .anyMatch(field -> List.of("Id", "Key").contains(field.group(1)));
     }
 
     String name(Values values) {
-        StringBuilder name = new StringBuilder();
-        for (Part part : parts) {
-            name.append(
-                    switch (part) {
-                        case Part.Text(var text) -> text;
-                        case Part.Value(var field) ->
-                            switch (field) {
-                                case ID -> values.id();
-                                case NAME -> values.name();
-                                case MIME -> values.mime();
-                                case KEY -> values.key();
-                                case EXT -> values.extension();
-                            };
-                    });
-        }
-        return name.toString();
+        return FIELD.matcher(text)
+                .replaceAll(field -> Matcher.quoteReplacement(
+                        Objects.requireNonNull(FIELDS.get(field.group(1))).apply(values)));
     }
 }

@@ -5,12 +5,10 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.DiskLock;
 import dev.kelpfs.disk.LockHeldException;
 import dev.kelpfs.storage.DirectoryLock;
-import dev.kelpfs.storage.StoreEnvironment;
 import dev.kelpfs.storage.volume.VolumeContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +34,7 @@ final class OfflineDirectory implements AutoCloseable {
         Disk disk = process.disk().get();
         if (!disk.isDirectory(directory)) throw new IOException(directory + " is not a directory");
         if (!disk.isWritable(directory)) throw new IOException(directory + " is not writable by this user");
-        return new OfflineDirectory(acquire(process, disk, directory), context(process, disk));
+        return new OfflineDirectory(acquire(process, directory), context(process, disk));
     }
 
     /**
@@ -49,11 +47,11 @@ final class OfflineDirectory implements AutoCloseable {
         return new OfflineDirectory(null, context(process, disk));
     }
 
-    private static DiskLock acquire(ProcessContext process, Disk disk, Path directory) throws IOException {
-        RandomGenerator random = process.random().get();
+    private static DiskLock acquire(ProcessContext process, Path directory) throws IOException {
+
         try {
-            StoreEnvironment environment = new StoreEnvironment(disk, process.clock(), process.ticker(), random);
-            return DirectoryLock.acquire(environment, directory, Duration.ZERO);
+
+            return DirectoryLock.acquire(process.storage(), directory, Duration.ZERO);
         } catch (LockHeldException e) {
             throw new IOException(
                     e.getMessage() + "; stop the volume server or wait for the other tool to finish, then try again",
