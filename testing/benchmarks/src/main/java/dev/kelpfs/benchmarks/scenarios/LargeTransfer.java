@@ -96,7 +96,7 @@ final class LargeTransfer implements AutoCloseable {
         if (!length.find()) throw new IOException(target + ": the response has no Content-Length");
 
         long bytes = Long.parseLong(length.group(1));
-        for (long received = WINDOW.position() - head.end(); received < bytes; received += WINDOW.position()) {
+        for (long received = (long) WINDOW.position() - head.end(); received < bytes; received += WINDOW.position()) {
             WINDOW.clear();
             read(target);
         }
