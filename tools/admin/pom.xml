@@ -19,6 +19,7 @@
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-chunks</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-entry</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-filer-client</artifactId></dependency>
+    <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-fs</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-disk</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-storage</artifactId></dependency>
     <dependency><groupId>dev.kelpfs</groupId><artifactId>kelp-volume</artifactId></dependency>

@@ -1,5 +1,9 @@
 package dev.kelpfs.entry;
 
+import dev.kelpfs.wire.filer.CreateEntryRequest;
+import dev.kelpfs.wire.filer.DeleteEntryRequest;
+import dev.kelpfs.wire.filer.Entry;
+
 /**
  * An absolute path split into directory and name for use in requests. The root has an empty name, as filers store it.
  *
@@ -19,6 +23,21 @@ public record EntryName(String directory, String name) {
         while (end > 1 && path.charAt(end - 1) == '/') end--;
         int slash = path.lastIndexOf('/', end - 1);
         return new EntryName(slash == 0 ? "/" : path.substring(0, slash), path.substring(slash + 1, end));
+    }
+
+    /** Returns a request to create or replace the entry at this path. */
+    public CreateEntryRequest.Builder creation(Entry entry) {
+        return CreateEntryRequest.newBuilder()
+                .setDirectory(directory)
+                .setEntry(entry.toBuilder().setName(name));
+    }
+
+    /** Returns a request to delete the entry at this path, with its data. */
+    public DeleteEntryRequest.Builder deletion() {
+        return DeleteEntryRequest.newBuilder()
+                .setDirectory(directory)
+                .setName(name)
+                .setIsDeleteData(true);
     }
 
     /** Returns the absolute path. */

@@ -1,5 +1,6 @@
 package dev.kelpfs.entry;
 
+import com.google.protobuf.ByteString;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.time.Instant;
@@ -23,5 +24,12 @@ public final class NewEntries {
                         .setMtimeNs(now.getNano())
                         .setCtime(now.getEpochSecond())
                         .setCtimeNs(now.getNano()));
+    }
+
+    /** Returns a small file whose content is stored in its entry, as for settings. */
+    public static Entry.Builder inline(ByteString content, int mode, Instant now) {
+        Entry.Builder file = of(mode, now).setContent(content);
+        file.getAttributesBuilder().setFileSize(content.size());
+        return file;
     }
 }

@@ -138,9 +138,7 @@ public final class FileData implements AutoCloseable {
                 .withTtl(placement.ttl())
                 .with(Inlining.ALLOWED);
         return write(path, content, spec, written -> entry(EntryName.of(path).name(), written, attributes), entry -> {
-            CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder()
-                    .setDirectory(EntryName.of(path).directory())
-                    .setEntry(entry);
+            CreateEntryRequest.Builder request = EntryName.of(path).creation(entry);
             if (condition.getClausesCount() > 0) request.setCondition(condition);
             filer.createComplete(request.build());
             return entry;

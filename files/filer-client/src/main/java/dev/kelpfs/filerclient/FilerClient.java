@@ -363,30 +363,30 @@ public final class FilerClient implements AutoCloseable {
      * @param recursive whether to delete a directory's contents too
      */
     public void delete(String directory, String name, boolean recursive) throws FilerException {
-        delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(directory)
-                .setName(name)
+        delete(new EntryName(directory, name)
+                .deletion()
                 .setIsRecursive(recursive)
-                .setIsDeleteData(true)
                 .build());
     }
 
     /** Atomically moves a file or an entire directory tree. */
     public void rename(String from, String to) throws FilerException {
-        EntryName old = EntryName.of(from);
-        EntryName changed = EntryName.of(to);
-        rename(AtomicRenameEntryRequest.newBuilder()
-                .setOldDirectory(old.directory())
-                .setOldName(old.name())
-                .setNewDirectory(changed.directory())
-                .setNewName(changed.name())
-                .build());
+        rename(from, to, List.of());
     }
 
-    /** Like {@link #rename(String, String)}, but with access to all request options. */
-    public void rename(AtomicRenameEntryRequest request) throws FilerException {
-        String from = new EntryName(request.getOldDirectory(), request.getOldName()).path();
-        String to = new EntryName(request.getNewDirectory(), request.getNewName()).path();
+    /**
+     * Atomically moves a file or an entire directory tree.
+     *
+     * @param signatures attached to the change events
+     */
+    public void rename(String from, String to, List<Integer> signatures) throws FilerException {
+        AtomicRenameEntryRequest request = AtomicRenameEntryRequest.newBuilder()
+                .setOldDirectory(EntryName.of(from).directory())
+                .setOldName(EntryName.of(from).name())
+                .setNewDirectory(EntryName.of(to).directory())
+                .setNewName(EntryName.of(to).name())
+                .addAllSignatures(signatures)
+                .build();
         calls.change(
                 "rename of " + from + " to " + to,
                 List.of(from, to),

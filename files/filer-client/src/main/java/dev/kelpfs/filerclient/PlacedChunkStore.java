@@ -24,11 +24,11 @@ import java.util.Optional;
  * Stores the chunks of one path on volumes selected by the filer's rules. Reads and deletes are independent of the
  * path.
  */
-final class PlacedChunkStore implements ChunkStore {
-    private final FilerClient filer;
-    private final KelpClient client;
+class PlacedChunkStore implements ChunkStore {
+    final FilerClient filer;
+    final KelpClient client;
+    final String path;
     private final ChunkStore chunks;
-    private final String path;
 
     PlacedChunkStore(FilerClient filer, KelpClient client, ChunkStore chunks, String path) {
         this.filer = filer;

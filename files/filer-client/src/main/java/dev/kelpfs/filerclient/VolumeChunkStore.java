@@ -6,21 +6,14 @@ import dev.kelpfs.client.KelpClient;
 import dev.kelpfs.client.Location;
 import dev.kelpfs.client.NewFile;
 import dev.kelpfs.client.Placement;
-import dev.kelpfs.core.ExpectedChunk;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.wire.kelp.AssignedData;
 import java.io.IOException;
-import java.io.InputStream;
-import java.util.Collection;
 import java.util.List;
 
 /** Stores chunks in one specific volume, bypassing the path rules. Reads and deletes are independent of that volume. */
-final class VolumeChunkStore implements ChunkStore {
-    private final FilerClient filer;
-    private final KelpClient client;
-    private final ChunkStore chunks;
-    private final String path;
+final class VolumeChunkStore extends PlacedChunkStore {
     private final VolumeId volume;
 
     /**
@@ -29,10 +22,7 @@ final class VolumeChunkStore implements ChunkStore {
      * @param path the file the chunks belong to
      */
     VolumeChunkStore(FilerClient filer, KelpClient client, ChunkStore chunks, String path, VolumeId volume) {
-        this.filer = filer;
-        this.client = client;
-        this.chunks = chunks;
-        this.path = path;
+        super(filer, client, chunks, path);
         this.volume = volume;
     }
 
@@ -49,15 +39,5 @@ final class VolumeChunkStore implements ChunkStore {
         if (chunk.synced() || assigned.getSynced()) file = file.synced();
         client.upload(new Assignment(id, 0, 1, servers, "", placement), file);
         return id;
-    }
-
-    @Override
-    public InputStream open(FileId id, ExpectedChunk expected, long offset, long length) throws IOException {
-        return chunks.open(id, expected, offset, length);
-    }
-
-    @Override
-    public void discard(Collection<FileId> ids) {
-        chunks.discard(ids);
     }
 }

@@ -17,6 +17,7 @@ import dev.kelpfs.wire.kelp.EntryModification;
 import dev.kelpfs.wire.kelp.KeyRange;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -187,6 +188,14 @@ public interface FileApi {
                 EntryModification.newBuilder()
                         .setInode(file.getAttributes().getInode())
                         .setLeastSize(1));
+    }
+
+    /** Returns the whole content of a small file, decoded as UTF-8. */
+    default String text(Entry file) throws IOException {
+        try (InputStream in = open(
+                file, 0, Math.max(EntryContent.size(file), file.getContent().size()))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
     }
 
     /** Returns the keys for a range of a file that is encrypted with server-managed keys. */

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.DaemonThreads;
 import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.LockRanges;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.wire.filer.PosixLockOp;
@@ -315,19 +316,8 @@ public final class FileLocks<F> implements AutoCloseable {
     private synchronized boolean remove(F file, PosixLockRange range) {
         LockedFile locked = held.get(file);
         if (locked == null) return false;
-        List<PosixLockRange> remainders = new ArrayList<>();
-        boolean isAffected = locked.ranges.removeIf(lock -> {
-            if (lock.getOwner() != range.getOwner()
-                    || lock.getIsFlock() != range.getIsFlock()
-                    || Long.compareUnsigned(lock.getStart(), range.getEnd()) > 0
-                    || Long.compareUnsigned(range.getStart(), lock.getEnd()) > 0) return false;
-            if (Long.compareUnsigned(lock.getStart(), range.getStart()) < 0)
-                remainders.add(lock.toBuilder().setEnd(range.getStart() - 1).build());
-            if (Long.compareUnsigned(lock.getEnd(), range.getEnd()) > 0)
-                remainders.add(lock.toBuilder().setStart(range.getEnd() + 1).build());
-            return true;
-        });
-        locked.ranges.addAll(remainders);
+        boolean isAffected = LockRanges.remove(
+                locked.ranges, range.toBuilder().setSid(locked.session).build());
         if (locked.ranges.isEmpty()) {
             held.remove(file);
             filesByKey.computeIfPresent(

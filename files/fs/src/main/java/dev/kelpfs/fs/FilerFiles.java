@@ -3,6 +3,7 @@ package dev.kelpfs.fs;
 import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filerclient.ChangeStream;
@@ -12,7 +13,6 @@ import dev.kelpfs.filerclient.Listing;
 import dev.kelpfs.filerclient.Transaction;
 import dev.kelpfs.fs.FileApi.Created;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SubscribeMetadataRequest;
@@ -52,7 +52,7 @@ public class FilerFiles implements FileApi {
     /**
      * Creates a tree.
      *
-     * @param isFileView false to see the entries as they are stored, which is for S3 gateways
+     * @param isFileView false to see the entries as they are stored, which is for S3 gateways and tools
      */
     protected FilerFiles(FilerClient filer, List<Integer> signatures, boolean isFileView) {
         this.filer = isFileView ? filer.fileView() : filer;
@@ -181,10 +181,8 @@ public class FilerFiles implements FileApi {
      * @return false if it did not exist
      */
     public boolean delete(EntryPath path, boolean recursive) throws IOException {
-        return client().delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(path.parent().toString())
-                .setName(path.name())
-                .setIsDeleteData(true)
+        return client().delete(new EntryName(path.parent().toString(), path.name())
+                .deletion()
                 .setIsRecursive(recursive)
                 .addAllSignatures(signatures)
                 .build());

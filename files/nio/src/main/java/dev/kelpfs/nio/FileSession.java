@@ -12,6 +12,7 @@ import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.filerclient.Listing;
@@ -35,7 +36,6 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.OpenOption;
-import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -234,18 +234,10 @@ final class FileSession {
     }
 
     private Entry.Builder newEntry(int mode) {
-        Instant now = open.writes.clock().instant();
-        return Entry.newBuilder()
-                .setIsDirectory((mode & EntryMode.DIRECTORY) != 0)
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(mode)
-                        .setUid(user.uid())
-                        .setGid(user.gid())
-                        // The filer would derive the same number for a file that has this path within the same second.
-                        .setInode(random.nextLong(2, Long.MAX_VALUE))
-                        .setMtime(now.getEpochSecond())
-                        .setMtimeNs(now.getNano())
-                        .setCrtime(now.getEpochSecond()));
+        Entry.Builder entry = NewEntries.of(mode, open.writes.clock().instant());
+        // The filer would derive the same inode for a file that has this path within the same second.
+        entry.getAttributesBuilder().setUid(user.uid()).setGid(user.gid()).setInode(random.nextLong(2, Long.MAX_VALUE));
+        return entry;
     }
 
     /** Creates an entry, or returns the one that another client has just created. */

@@ -3,6 +3,7 @@ package dev.kelpfs.mount;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.fs.FileApi.Created;
 import dev.kelpfs.mount.data.Freshness;
@@ -18,9 +19,7 @@ import dev.kelpfs.mount.kernel.FuseResponse;
 import dev.kelpfs.mount.kernel.MustWaitException;
 import dev.kelpfs.mount.tree.Inode;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 
@@ -99,26 +98,17 @@ final class NamespaceCalls {
      * setgid.
      */
     private Entry.Builder newEntry(Inode directory, FuseRequest request, int mode) {
-        Instant now = mount.clock().instant();
-        long seconds = now.getEpochSecond();
-        int nanos = now.getNano();
+
         FileAttributes parent = directory.attributes();
         boolean inherits = (parent.mode() & FileModes.SETGID) != 0;
         int full = inherits && (mode & FileModes.TYPE) == FileModes.DIRECTORY ? mode | FileModes.SETGID : mode;
-        return Entry.newBuilder()
-                .setIsDirectory((mode & FileModes.TYPE) == FileModes.DIRECTORY)
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(FileModes.toEntry(full))
-                        .setUid(mount.attributes().users().toFiler(request.uid()))
-                        .setGid(mount.attributes().groups().toFiler(inherits ? parent.gid() : request.gid()))
-                        .setInode(random.nextLong(2, Long.MAX_VALUE))
-                        .setCrtime(seconds)
-                        .setMtime(seconds)
-                        .setMtimeNs(nanos)
-                        .setCtime(seconds)
-                        .setCtimeNs(nanos)
-                        .setAtime(seconds)
-                        .setAtimeNs(nanos));
+        Entry.Builder entry =
+                NewEntries.of(FileModes.toEntry(full), mount.clock().instant());
+        entry.getAttributesBuilder()
+                .setUid(mount.attributes().users().toFiler(request.uid()))
+                .setGid(mount.attributes().groups().toFiler(inherits ? parent.gid() : request.gid()))
+                .setInode(random.nextLong(2, Long.MAX_VALUE));
+        return entry;
     }
 
     /** Creates an entry. The result indicates whether another client created it first. */
@@ -222,19 +212,7 @@ final class NamespaceCalls {
         synchronized (node) {
             FileAttributes before = node.attributes();
             int links = before.isDirectory() ? 0 : before.links() - 1;
-            node.replaceAttributes(new FileAttributes(
-                    before.inode(),
-                    before.mode(),
-                    links,
-                    before.uid(),
-                    before.gid(),
-                    before.size(),
-                    before.blocks(),
-                    before.device(),
-                    before.accessedNs(),
-                    before.modifiedNs(),
-                    now,
-                    before.hasNoXattrs()));
+            node.replaceAttributes(before.withLinks(links, now));
             mount.freshness().recordLocalChange(node);
         }
     }

@@ -140,7 +140,8 @@ class ModuleDependenciesTest {
                             "chunks",
                             "filerclient",
                             "identity")),
-            Map.entry("sync", Set.of("core", "wire", "disk", "client", "entry", "chunks", "filerclient", "remote")),
+            Map.entry(
+                    "sync", Set.of("core", "wire", "disk", "client", "entry", "chunks", "filerclient", "fs", "remote")),
             Map.entry(
                     "admin",
                     Set.of(
@@ -154,6 +155,7 @@ class ModuleDependenciesTest {
                             "entry",
                             "chunks",
                             "filerclient",
+                            "fs",
                             "identity",
                             "sync")),
             Map.entry(
@@ -168,6 +170,7 @@ class ModuleDependenciesTest {
                             "entry",
                             "chunks",
                             "filerclient",
+                            "fs",
                             "remote",
                             "identity",
                             "sync")),

@@ -3,8 +3,8 @@ package dev.kelpfs.admin;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,17 +89,12 @@ public record ConsoleSession(
                 .put("proof", credentials.proof)
                 .put("renewal", credentials.renewal)
                 .put("validUntil", credentials.validUntil.toString())));
-        return Entry.newBuilder()
-                .setName(id)
-                .setContent(text)
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(FILE_MODE)
-                        .setMtime(used.getEpochSecond())
-                        .setCrtime(started.getEpochSecond())
-                        .setTtlSec((int) MAX_LIFETIME.toSeconds())
-                        .setMime("application/json")
-                        .setFileSize(text.size()))
-                .build();
+        Entry.Builder file = NewEntries.inline(text, FILE_MODE, used).setName(id);
+        file.getAttributesBuilder()
+                .setCrtime(started.getEpochSecond())
+                .setTtlSec((int) MAX_LIFETIME.toSeconds())
+                .setMime("application/json");
+        return file.build();
     }
 
     /** Parses a session file; returns empty if the file is not a valid session. */

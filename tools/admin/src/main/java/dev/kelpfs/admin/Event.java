@@ -3,8 +3,8 @@ package dev.kelpfs.admin;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.time.Instant;
 import java.util.zip.CRC32C;
 
@@ -45,15 +45,8 @@ public record Event(Instant time, String who, String from, String what, String r
         ByteString text = ByteString.copyFromUtf8(json());
         CRC32C sum = new CRC32C();
         sum.update(text.toByteArray());
-        long now = time.getEpochSecond();
-        return Entry.newBuilder()
+        return NewEntries.inline(text, FILE_MODE, time)
                 .setName(String.format("%s-%08x", nameAt(time), sum.getValue()))
-                .setContent(text)
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(FILE_MODE)
-                        .setMtime(now)
-                        .setCrtime(now)
-                        .setFileSize(text.size()))
                 .build();
     }
 

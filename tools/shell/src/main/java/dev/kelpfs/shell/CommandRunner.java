@@ -4,6 +4,7 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.Event;
 import dev.kelpfs.core.IoErrorText;
 import dev.kelpfs.core.config.SpellingSuggestion;
+import dev.kelpfs.entry.EntryPathException;
 import dev.kelpfs.flags.CommandLine;
 import dev.kelpfs.flags.FeatureStatus;
 import dev.kelpfs.flags.Flag;
@@ -126,7 +127,7 @@ final class CommandRunner {
             command.body().run(new CommandRun(flags, rest, session, out, err));
             recorder.add(command, flags, ShellLine.words(text), Event.DONE);
             return Outcome.DONE;
-        } catch (CommandException | IOException e) {
+        } catch (CommandException | IOException | EntryPathException e) {
             LOG.debug("{}", text, e);
             // Record the failure, since the command may have made partial changes. Skip this after a server error, when
             // the filer may be unreachable too.

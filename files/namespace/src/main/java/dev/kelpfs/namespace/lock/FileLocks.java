@@ -2,6 +2,7 @@ package dev.kelpfs.namespace.lock;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.LockRanges;
 import dev.kelpfs.wire.filer.PosixLockRange;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -174,7 +175,7 @@ public final class FileLocks {
     public synchronized void unlock(String file, PosixLockRange range) {
         List<PosixLockRange> locks = files.get(file);
         if (locks == null) return;
-        removeRange(locks, range);
+        LockRanges.remove(locks, range);
         if (locks.isEmpty()) files.remove(file);
     }
 
@@ -190,7 +191,7 @@ public final class FileLocks {
     public synchronized void release(String file, PosixLockRange owner) {
         List<PosixLockRange> locks = files.get(file);
         if (locks == null) return;
-        locks.removeIf(lock -> hasSameOwner(lock, owner));
+        locks.removeIf(lock -> LockRanges.haveSameOwner(lock, owner));
         if (locks.isEmpty()) files.remove(file);
     }
 
@@ -236,11 +237,11 @@ public final class FileLocks {
 
     /** Adds a lock, merging it with the owner's adjacent locks of the same type. */
     private static void put(List<PosixLockRange> locks, PosixLockRange requested) {
-        removeRange(locks, requested);
+        LockRanges.remove(locks, requested);
         PosixLockRange merged = requested;
         for (Iterator<PosixLockRange> each = locks.iterator(); each.hasNext(); ) {
             PosixLockRange lock = each.next();
-            if (!hasSameOwner(lock, merged) || lock.getType() != merged.getType()) continue;
+            if (!LockRanges.haveSameOwner(lock, merged) || lock.getType() != merged.getType()) continue;
             if (lock.getEnd() + 1 == merged.getStart() && lock.getEnd() != -1)
                 merged = merged.toBuilder().setStart(lock.getStart()).build();
             else if (merged.getEnd() + 1 == lock.getStart() && merged.getEnd() != -1)
@@ -251,37 +252,10 @@ public final class FileLocks {
         locks.add(merged);
     }
 
-    /** Removes a range from its owner's locks. */
-    private static void removeRange(List<PosixLockRange> locks, PosixLockRange range) {
-        List<PosixLockRange> rest = new ArrayList<>();
-        locks.removeIf(lock -> {
-            if (!hasSameOwner(lock, range) || !overlap(lock, range)) return false;
-            if (Long.compareUnsigned(lock.getStart(), range.getStart()) < 0) {
-                rest.add(lock.toBuilder().setEnd(range.getStart() - 1).build());
-            }
-            if (Long.compareUnsigned(lock.getEnd(), range.getEnd()) > 0)
-                rest.add(lock.toBuilder().setStart(range.getEnd() + 1).build());
-            return true;
-        });
-        locks.addAll(rest);
-    }
-
     private static boolean conflicts(PosixLockRange lock, PosixLockRange other) {
         return lock.getIsFlock() == other.getIsFlock()
-                && !hasSameOwner(lock, other)
-                && overlap(lock, other)
+                && !LockRanges.haveSameOwner(lock, other)
+                && LockRanges.overlap(lock, other)
                 && (lock.getType() == WRITE || other.getType() == WRITE);
-    }
-
-    private static boolean hasSameOwner(PosixLockRange lock, PosixLockRange other) {
-        return lock.getIsFlock() == other.getIsFlock()
-                && lock.getSid() == other.getSid()
-                && lock.getOwner() == other.getOwner();
-    }
-
-    /** Returns whether two ranges overlap. Both bounds are inclusive and unsigned. */
-    private static boolean overlap(PosixLockRange one, PosixLockRange other) {
-        return Long.compareUnsigned(one.getStart(), other.getEnd()) <= 0
-                && Long.compareUnsigned(other.getStart(), one.getEnd()) <= 0;
     }
 }

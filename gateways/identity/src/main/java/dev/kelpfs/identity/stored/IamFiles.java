@@ -4,12 +4,13 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.entry.NewEntries;
+import dev.kelpfs.fs.Changes;
+import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.identity.AccountName;
 import dev.kelpfs.identity.protocol.IamError;
 import dev.kelpfs.identity.protocol.IamException;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.kelp.IamDetails;
 import java.io.IOException;
 import java.time.Instant;
@@ -38,20 +39,30 @@ public final class IamFiles {
     private static final Comparator<String> ORDER =
             String.CASE_INSENSITIVE_ORDER.thenComparing(Comparator.naturalOrder());
 
-    private final IamStorage files;
+    private final FileApi files;
+    private final List<EntryPath> locked;
     private final InstantSource clock;
     private final IamAccount account;
 
     /** Creates an instance for the default account. */
-    public IamFiles(FileTree files, InstantSource clock) {
+    public IamFiles(FileApi files, InstantSource clock) {
         this(files, clock, IamAccount.DEFAULT);
     }
 
-    public IamFiles(FileTree files, InstantSource clock, IamAccount account) {
-        this(new TreeStorage(files), clock, account);
+    public IamFiles(FileApi files, InstantSource clock, IamAccount account) {
+        this(files, clock, account, List.of());
     }
 
-    public IamFiles(IamStorage files, InstantSource clock, IamAccount account) {
+    /**
+     * Returns the default account's files for a tool, whose reads outside a transaction are not validated with it. Its
+     * transactions lock all of {@code /etc/iam}, so checks across records still hold at the commit.
+     */
+    public static IamFiles exclusive(FileApi files, InstantSource clock) {
+        return new IamFiles(files, clock, IamAccount.DEFAULT, List.of(EntryPath.parse("/etc/iam")));
+    }
+
+    private IamFiles(FileApi files, InstantSource clock, IamAccount account, List<EntryPath> locked) {
+        this.locked = locked;
         this.files = files;
         this.clock = clock;
         this.account = account;
@@ -82,20 +93,17 @@ public final class IamFiles {
     /** Returns the stored names of the records of all accounts. The default account finds records by these names. */
     public List<String> storedNames(RecordKind<?> kind) throws IOException {
         List<String> names = new ArrayList<>();
-        files.list(kind.directory(), file -> {
-            if (file.getName().endsWith(RecordKind.SUFFIX)) names.add(kind.name(file.getName()));
-        });
+        for (Entry file : IdentityRecords.list(files, kind.directory())) names.add(kind.name(file.getName()));
         return names;
     }
 
     /** Returns this account's files by record name, excluding its root user. */
     private SortedMap<String, Entry> names(RecordKind<?> kind) throws IOException {
         SortedMap<String, Entry> found = new TreeMap<>(ORDER);
-        files.list(kind.directory(), file -> {
-            if (!file.getName().endsWith(RecordKind.SUFFIX)) return;
+        for (Entry file : IdentityRecords.list(files, kind.directory())) {
             AccountName name = AccountName.of(kind.name(file.getName()));
             if (account.holds(name) && !name.isRoot()) found.put(name.name(), file);
-        });
+        }
         return found;
     }
 
@@ -163,9 +171,9 @@ public final class IamFiles {
 
     /** A transaction. Confined to the thread that runs the {@link Step}. */
     public final class Transaction {
-        private final IamStorage.Entries changes;
+        private final Changes changes;
 
-        private Transaction(IamStorage.Entries changes) {
+        private Transaction(Changes changes) {
             this.changes = changes;
         }
 
@@ -208,7 +216,7 @@ public final class IamFiles {
         }
 
         public void delete(RecordKind<?> kind, String name) throws IOException {
-            changes.set(path(kind, name), Optional.empty());
+            changes.delete(path(kind, name));
         }
 
         /** Returns a record's stored name, which is unique across accounts. */
@@ -235,17 +243,10 @@ public final class IamFiles {
             long created = changes.find(path)
                     .map(old -> old.getAttributes().getCrtime())
                     .orElse(now.getEpochSecond());
-            Entry.Builder file = Entry.newBuilder()
-                    .setContent(content)
-                    .setAttributes(FuseAttributes.newBuilder()
-                            .setMtime(now.getEpochSecond())
-                            .setMtimeNs(now.getNano())
-                            .setCrtime(created)
-                            .setFileMode(FILE_MODE)
-                            .setMime("application/json")
-                            .setFileSize(content.size()));
+            Entry.Builder file = NewEntries.inline(content, FILE_MODE, now);
+            file.getAttributesBuilder().setCrtime(created).setMime("application/json");
             if (!details.isEmpty()) file.putExtended(DETAILS, details);
-            changes.set(path, Optional.of(file.build()));
+            changes.put(path, file.build());
         }
     }
 
@@ -260,7 +261,7 @@ public final class IamFiles {
 
     /** Applies several changes atomically. */
     public <T> T change(Step<T> step) throws IOException {
-        return files.change(changes -> step.run(new Transaction(changes)));
+        return files.change(locked, changes -> step.run(new Transaction(changes)));
     }
 
     /** A change without a result. It may run more than once. */

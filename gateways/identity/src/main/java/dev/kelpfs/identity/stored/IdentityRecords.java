@@ -5,7 +5,9 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import dev.kelpfs.core.json.JsonTree;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
+import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.identity.StoredIam;
 import dev.kelpfs.identity.policy.Policy;
 import dev.kelpfs.wire.filer.Entry;
@@ -50,28 +52,28 @@ record IdentityRecords(FileTree files) {
     StoredIam read() throws IOException {
         S3ApiConfiguration.Builder all = S3ApiConfiguration.newBuilder();
         Map<String, IamDetails> users = new HashMap<>();
-        for (Entry file : files(IDENTITIES)) {
+        for (Entry file : list(files, IDENTITIES)) {
             Identity.Builder user = all.addIdentitiesBuilder();
             merge(IDENTITIES, file, user);
             users.put(user.getName(), IamFiles.details(file));
         }
         List<IamRole> roles = new ArrayList<>();
         Map<String, IamDetails> roleDetails = new HashMap<>();
-        for (Entry file : files(ROLES)) {
+        for (Entry file : list(files, ROLES)) {
             IamRole.Builder role = IamRole.newBuilder();
             merge(ROLES, file, role);
             if (role.getName().isEmpty()) continue;
             roles.add(role.build());
             roleDetails.put(role.getName(), IamFiles.details(file));
         }
-        for (Entry file : files(GROUPS)) merge(GROUPS, file, all.addGroupsBuilder());
-        for (Entry file : files(SERVICE_ACCOUNTS)) merge(SERVICE_ACCOUNTS, file, all.addServiceAccountsBuilder());
-        for (Entry file : files(POLICIES)) {
+        for (Entry file : list(files, GROUPS)) merge(GROUPS, file, all.addGroupsBuilder());
+        for (Entry file : list(files, SERVICE_ACCOUNTS)) merge(SERVICE_ACCOUNTS, file, all.addServiceAccountsBuilder());
+        for (Entry file : list(files, POLICIES)) {
             String name = file.getName().substring(0, file.getName().length() - SUFFIX.length());
-            add(all, name, new TreeStorage(files).text(file));
+            add(all, name, files.text(file));
         }
         Optional<Entry> inline = files.find(INLINE);
-        if (inline.isPresent()) addInline(all, new TreeStorage(files).text(inline.get()));
+        if (inline.isPresent()) addInline(all, files.text(inline.get()));
         return new StoredIam(all.build(), roles, users, roleDetails);
     }
 
@@ -134,17 +136,16 @@ record IdentityRecords(FileTree files) {
         }
     }
 
-    private List<Entry> files(EntryPath directory) throws IOException {
+    /** Returns the files of the records in a directory. */
+    static List<Entry> list(FileApi files, EntryPath directory) throws IOException {
         List<Entry> found = new ArrayList<>();
-        new TreeStorage(files).list(directory, entry -> {
-            if (entry.getName().endsWith(SUFFIX)) found.add(entry);
-        });
+        files.list(directory, NameRange.ALL, entry -> !entry.getName().endsWith(SUFFIX) || found.add(entry));
         return found;
     }
 
     private void merge(EntryPath directory, Entry file, Message.Builder record) throws IOException {
         try {
-            JsonFormat.parser().ignoringUnknownFields().merge(new TreeStorage(files).text(file), record);
+            JsonFormat.parser().ignoringUnknownFields().merge(files.text(file), record);
         } catch (InvalidProtocolBufferException e) {
             record.clear();
             LOG.error("ignoring invalid file {}: {}", directory.child(file.getName()), e.getMessage());

@@ -9,9 +9,9 @@ import dev.kelpfs.core.PeriodicTask;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.kelp.IamKeyUses;
 import java.io.Closeable;
 import java.io.IOException;
@@ -77,8 +77,7 @@ public final class KeyUsageTracker {
         List<Entry> gatewayFiles = new ArrayList<>();
         files.list(DIRECTORY, NameRange.ALL, gatewayFiles::add);
         for (Entry file : gatewayFiles) {
-            Long stored =
-                    read(new TreeStorage(files).text(file)).getSecondsMap().get(accessKeyId);
+            Long stored = read(files.text(file)).getSecondsMap().get(accessKeyId);
             if (stored != null) found.add(stored);
         }
         return found.stream().max(Long::compare).map(Instant::ofEpochSecond);
@@ -129,9 +128,7 @@ public final class KeyUsageTracker {
         if (hasReadOwn) return;
         Optional<Entry> old = files.find(path);
         if (old.isPresent()) {
-            read(new TreeStorage(files).text(old.get()))
-                    .getSecondsMap()
-                    .forEach((key, time) -> uses.merge(key, time, Math::max));
+            read(files.text(old.get())).getSecondsMap().forEach((key, time) -> uses.merge(key, time, Math::max));
         }
         hasReadOwn = true;
     }
@@ -144,18 +141,10 @@ public final class KeyUsageTracker {
             ByteString content = ByteString.copyFromUtf8(JsonFormat.printer()
                     .omittingInsignificantWhitespace()
                     .print(IamKeyUses.newBuilder().putAllSeconds(uses)));
-            long now = clock.instant().getEpochSecond();
-            Entry file = Entry.newBuilder()
-                    .setContent(content)
-                    .setAttributes(FuseAttributes.newBuilder()
-                            .setMtime(now)
-                            .setCrtime(now)
-                            .setFileMode(FILE_MODE)
-                            .setMime("application/json")
-                            .setFileSize(content.size()))
-                    .build();
+            Entry.Builder file = NewEntries.inline(content, FILE_MODE, clock.instant());
+            file.getAttributesBuilder().setMime("application/json");
             files.change(List.of(path), changes -> {
-                changes.put(path, file);
+                changes.put(path, file.build());
                 return path;
             });
         } catch (IOException | RuntimeException e) {

@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ public final class OpenInode {
     private final Inode node;
     private final ReentrantLock lock = new ReentrantLock();
     private final OpenFile file;
-    private final WriteMemory memory;
+    private final AtomicLong memory;
     private final WriteSpool spool;
     private final EntryPath openedAt;
 
@@ -66,7 +67,7 @@ public final class OpenInode {
     /** The file's current record in the node log. */
     private @Nullable KnownNode recorded;
 
-    OpenInode(MountContext mount, Inode node, Entry entry, BlockPool readMemory, WriteMemory memory, WriteSpool spool) {
+    OpenInode(MountContext mount, Inode node, Entry entry, BlockPool readMemory, AtomicLong memory, WriteSpool spool) {
         this.spool = spool;
         this.mount = mount;
         this.node = node;
@@ -100,7 +101,7 @@ public final class OpenInode {
     private void countBytes() {
         long now = file.bufferedBytes();
         if (now == bufferedBytes) return;
-        memory.add(now - bufferedBytes);
+        memory.addAndGet(now - bufferedBytes);
         bufferedBytes = now;
     }
 

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +37,10 @@ public final class OpenInodes {
     private final WriteSpool spool;
     private final ReentrantLock spillLock = new ReentrantLock();
     private final BlockPool readMemory = new BlockPool(BLOCK_BYTES, READ_BLOCKS, MAX_FREE_BLOCKS, _ -> allocateBlock());
-    private final WriteMemory writeMemory;
+    private final long maxWriteBytes;
+
+    /** The bytes of all files that are written but not yet uploaded. */
+    private final AtomicLong writeMemory = new AtomicLong();
     /** Open files by node ID. */
     @GuardedBy("itself")
     private final Map<Long, Opened> files = new HashMap<>();
@@ -71,7 +75,7 @@ public final class OpenInodes {
      * @param writeBytes the size of the write buffer; writers block when it is full
      */
     public OpenInodes(MountContext mount, WriteSpool spool, long writeBytes) {
-        this.writeMemory = new WriteMemory(writeBytes);
+        this.maxWriteBytes = writeBytes;
         this.mount = mount;
         this.spool = spool;
     }
@@ -210,7 +214,7 @@ public final class OpenInodes {
      * data first.
      */
     public void awaitMemory() throws IOException {
-        if (!writeMemory.isFull()) return;
+        if (writeMemory.get() < maxWriteBytes) return;
         MustWaitException.check();
         spillLock.lock();
         try {
@@ -224,7 +228,7 @@ public final class OpenInodes {
                         .toList();
             }
             for (OpenInode file : largest) {
-                if (!writeMemory.isFull()) return;
+                if (writeMemory.get() < maxWriteBytes) return;
                 file.spill();
             }
         } finally {

@@ -27,19 +27,15 @@ public record FileAttributes(
         boolean hasNoXattrs) {
     private static final int TYPE = 0170000;
     private static final int DIRECTORY = 0040000;
-    private static final int REGULAR = 0100000;
 
     public boolean isDirectory() {
         return (mode & TYPE) == DIRECTORY;
     }
 
-    public boolean isRegular() {
-        return (mode & TYPE) == REGULAR;
-    }
-
-    public FileAttributes withLinks(int changed) {
+    /** Returns a copy with a link count that has changed at the given time. */
+    public FileAttributes withLinks(int count, long nowNanos) {
         return new FileAttributes(
-                inode, mode, changed, uid, gid, size, blocks, device, accessedNs, modifiedNs, changedNs, hasNoXattrs);
+                inode, mode, count, uid, gid, size, blocks, device, accessedNs, modifiedNs, nowNanos, hasNoXattrs);
     }
 
     /** Returns a copy with the given modification and change time. */

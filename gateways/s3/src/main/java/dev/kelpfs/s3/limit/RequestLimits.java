@@ -2,7 +2,6 @@ package dev.kelpfs.s3.limit;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
-import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.Request;
@@ -12,7 +11,6 @@ import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.s3.S3CircuitBreakerConfig;
 import dev.kelpfs.wire.s3.S3CircuitBreakerOptions;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -64,12 +62,8 @@ public final class RequestLimits {
         Optional<Entry> file = files.find(FILE);
         S3CircuitBreakerConfig.Builder read = S3CircuitBreakerConfig.newBuilder();
         if (file.isPresent()) {
-            long size = Math.max(
-                    EntryContent.size(file.get()), file.get().getContent().size());
-            try (var content = files.open(file.get(), 0, size)) {
-                JsonFormat.parser()
-                        .ignoringUnknownFields()
-                        .merge(new String(content.readAllBytes(), StandardCharsets.UTF_8), read);
+            try {
+                JsonFormat.parser().ignoringUnknownFields().merge(files.text(file.get()), read);
             } catch (InvalidProtocolBufferException e) {
                 throw new IOException("invalid limits: " + e.getMessage(), e);
             }

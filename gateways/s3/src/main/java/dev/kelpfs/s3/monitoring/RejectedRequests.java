@@ -4,12 +4,12 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.json.JsonObject;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.s3.monitoring.Monitor.Outcome;
 import dev.kelpfs.s3.operation.S3Operation;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,18 +120,10 @@ public final class RejectedRequests implements Monitor.Listener, AutoCloseable {
     private void store(RejectedRequest rejection) throws IOException {
         EntryPath path = DIRECTORY.child(rejection.id);
         ByteString text = ByteString.copyFromUtf8(rejection.text);
-        long seconds = rejection.time.getEpochSecond();
-        Entry entry = Entry.newBuilder()
-                .setContent(text)
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(FILE_MODE)
-                        .setMtime(seconds)
-                        .setCrtime(seconds)
-                        .setTtlSec((int) RETENTION.toSeconds())
-                        .setFileSize(text.size()))
-                .build();
+        Entry.Builder entry = NewEntries.inline(text, FILE_MODE, rejection.time);
+        entry.getAttributesBuilder().setTtlSec((int) RETENTION.toSeconds());
         files.change(List.of(path), changes -> {
-            changes.put(path, entry);
+            changes.put(path, entry.build());
             return path;
         });
     }

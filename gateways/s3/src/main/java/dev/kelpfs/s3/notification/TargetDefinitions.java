@@ -1,6 +1,5 @@
 package dev.kelpfs.s3.notification;
 
-import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.filesystem.FileTree;
@@ -9,7 +8,6 @@ import dev.kelpfs.s3.protocol.S3Error;
 import dev.kelpfs.s3.protocol.S3Exception;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -43,13 +41,10 @@ record TargetDefinitions(FileTree files) {
 
     TargetDefinition read(Entry file) throws IOException {
         String id = file.getName().substring(0, file.getName().length() - SUFFIX.length());
-        long size = Math.max(EntryContent.size(file), file.getContent().size());
-        try (var content = files.open(file, 0, size)) {
-            return TargetDefinition.parse(
-                    id,
-                    new String(content.readAllBytes(), StandardCharsets.UTF_8),
-                    TimeUnit.SECONDS.toNanos(file.getAttributes().getCrtime()));
-        }
+        return TargetDefinition.parse(
+                id,
+                files.text(file),
+                TimeUnit.SECONDS.toNanos(file.getAttributes().getCrtime()));
     }
 
     /**

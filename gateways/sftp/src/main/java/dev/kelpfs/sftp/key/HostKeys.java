@@ -4,11 +4,10 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,6 +17,7 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -61,22 +61,17 @@ public final class HostKeys {
     public static List<KeyPair> stored(FileApi files, InstantSource clock) throws IOException {
         try {
             Optional<Entry> known = files.find(FILE);
-            Entry file = known.isPresent()
-                    ? known.get()
-                    : create(files, clock.instant().getEpochSecond());
-            try (InputStream in = files.open(file, 0, EntryContent.size(file))) {
-                List<KeyPair> keys = new ArrayList<>();
-                for (String line :
-                        new String(in.readAllBytes(), US_ASCII).lines().toList()) keys.add(pair(line.split(" ")));
-                return keys;
-            }
+            Entry file = known.isPresent() ? known.get() : create(files, clock.instant());
+            List<KeyPair> keys = new ArrayList<>();
+            for (String line : files.text(file).lines().toList()) keys.add(pair(line.split(" ")));
+            return keys;
         } catch (GeneralSecurityException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new IOException(
                     FILE + " is corrupt; delete it to generate new keys, which clients will then have to accept", e);
         }
     }
 
-    private static Entry create(FileApi files, long now) throws IOException, GeneralSecurityException {
+    private static Entry create(FileApi files, Instant now) throws IOException, GeneralSecurityException {
         StringBuilder text = new StringBuilder();
         // Also generate an EC key, because some clients do not support Ed25519.
         for (String algorithm : List.of("Ed25519", "EC")) {
@@ -88,15 +83,7 @@ public final class HostKeys {
                     .append(Base64.getEncoder().encodeToString(pair.getPublic().getEncoded()))
                     .append('\n');
         }
-        Entry created = Entry.newBuilder()
-                .setName(FILE.name())
-                .setContent(ByteString.copyFrom(text.toString(), US_ASCII))
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(MODE)
-                        .setMtime(now)
-                        .setCrtime(now)
-                        .setCtime(now)
-                        .setFileSize(text.length()))
+        Entry created = NewEntries.inline(ByteString.copyFrom(text.toString(), US_ASCII), MODE, now)
                 .build();
         return files.change(List.of(FILE), changes -> {
             // Another server may have created the key file concurrently.

@@ -12,7 +12,6 @@ import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
 import dev.kelpfs.sync.follow.ChangeTarget;
 import dev.kelpfs.sync.follow.ChangeTarget.NotYetException;
-import dev.kelpfs.wire.filer.AtomicRenameEntryRequest;
 import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
@@ -172,16 +171,8 @@ final class ClusterTarget implements ChangeTarget {
                 || target.find(newPath).isPresent()) return false;
         localChanges.refresh();
         if (isOverruled(change, after.path())) return false;
-        EntryName from = EntryName.of(oldPath);
-        EntryName to = EntryName.of(newPath);
         try {
-            target.rename(AtomicRenameEntryRequest.newBuilder()
-                    .setOldDirectory(from.directory())
-                    .setOldName(from.name())
-                    .setNewDirectory(to.directory())
-                    .setNewName(to.name())
-                    .addAllSignatures(direction.signatures(change))
-                    .build());
+            target.rename(oldPath, newPath, direction.signatures(change));
             return true;
         } catch (FilerException e) {
             if (isOutage(e)) throw e;
@@ -263,9 +254,8 @@ final class ClusterTarget implements ChangeTarget {
     }
 
     private CreateEntryRequest request(Change change, String path, Entry entry, Optional<Entry> existing) {
-        CreateEntryRequest.Builder request = CreateEntryRequest.newBuilder()
-                .setDirectory(EntryName.of(path).directory())
-                .setEntry(entry)
+        CreateEntryRequest.Builder request = EntryName.of(path)
+                .creation(entry)
                 .setIsFromOtherCluster(true)
                 .addAllSignatures(direction.signatures(change));
         if (existing.isEmpty()) return request.setOExcl(true).build();
@@ -326,12 +316,7 @@ final class ClusterTarget implements ChangeTarget {
     }
 
     private DeleteEntryRequest.Builder request(Change change, String path) {
-        return DeleteEntryRequest.newBuilder()
-                .setDirectory(EntryName.of(path).directory())
-                .setName(EntryName.of(path).name())
-                .setIsDeleteData(true)
-                .setIsFromOtherCluster(true)
-                .addAllSignatures(direction.signatures(change));
+        return EntryName.of(path).deletion().setIsFromOtherCluster(true).addAllSignatures(direction.signatures(change));
     }
 
     /** Returns whether this change loses to a later, concurrent change to the same path at the target. */

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Hashes;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.sync.follow.Change.Located;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.SSEType;
@@ -63,13 +63,13 @@ final class ServerKeyFile {
                 .clearMd5();
         try {
             // Write this as a local change of the target, so that it replicates back to the source.
-            target.create(CreateEntryRequest.newBuilder()
-                    .setDirectory(ARCHIVE_DIRECTORY)
+            Entry archived = Entry.newBuilder()
+                    .setContent(ByteString.copyFrom(text))
+                    .setAttributes(attributes)
+                    .build();
+            target.create(new EntryName(ARCHIVE_DIRECTORY, name(text))
+                    .creation(archived)
                     .setOExcl(true)
-                    .setEntry(Entry.newBuilder()
-                            .setName(name(text))
-                            .setContent(ByteString.copyFrom(text))
-                            .setAttributes(attributes))
                     .build());
         } catch (FilerException e) {
             if (e.reason() != Reason.ALREADY_EXISTS) throw e;

@@ -11,7 +11,6 @@ import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
 import dev.kelpfs.sync.follow.Change;
 import dev.kelpfs.sync.follow.Change.Located;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EntryOrBuilder;
 import dev.kelpfs.wire.filer.FuseAttributes;
@@ -83,9 +82,8 @@ final class TargetBuckets {
 
     private void create(Change change, String bucket, Entry.Builder settings) throws IOException {
         try {
-            target.create(CreateEntryRequest.newBuilder()
-                    .setDirectory(EntryName.of(bucket).directory())
-                    .setEntry(settings)
+            target.create(EntryName.of(bucket)
+                    .creation(settings.build())
                     .setOExcl(true)
                     .setIsFromOtherCluster(true)
                     .addAllSignatures(direction.signatures(change))

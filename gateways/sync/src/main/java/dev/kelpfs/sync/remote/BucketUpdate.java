@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.core.ByteRate;
 import dev.kelpfs.core.Ticker;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.remote.RemoteMounts;
@@ -107,7 +108,7 @@ public final class BucketUpdate implements AutoCloseable {
             Optional<Entry> latest = versions.latest(object.get());
             if (latest.isEmpty()) return;
             present.add(object.get());
-            String name = object.get().substring(object.get().lastIndexOf('/') + 1);
+            String name = EntryName.of(object.get()).name();
             compare(object.get(), latest.get().toBuilder().setName(name).build(), replaces, filter);
         }
     }

@@ -1,14 +1,15 @@
 package dev.kelpfs.sync.remote;
 
 import com.google.protobuf.ByteString;
-import dev.kelpfs.filerclient.EntryEdits;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.fs.ToolFiles;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.remote.RemoteStorages;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.remote.RemoteConf;
 import dev.kelpfs.wire.remote.RemoteStorageLocation;
 import dev.kelpfs.wire.remote.RemoteStorageMapping;
@@ -79,22 +80,11 @@ final class Mounts implements AutoCloseable {
     }
 
     private void change(UnaryOperator<RemoteStorageMapping.Builder> change, Instant now) throws IOException {
-        long seconds = now.getEpochSecond();
-        String path = RemoteMounts.DIRECTORY + "/" + RemoteMounts.MAPPING;
-        new EntryEdits(filer).apply(path, entries -> {
-            // The lookup waits for the lock, so an ordinary read then returns the content that this change replaces.
-            entries.find(path);
+        EntryPath path = EntryPath.of(RemoteMounts.DIRECTORY, RemoteMounts.MAPPING);
+        new ToolFiles(filer).change(List.of(path), entries -> {
             RemoteStorageMapping mapping = change.apply(mapping().toBuilder()).build();
             entries.put(
-                    path,
-                    Entry.newBuilder()
-                            .setContent(mapping.toByteString())
-                            .setAttributes(FuseAttributes.newBuilder()
-                                    .setFileMode(MODE)
-                                    .setMtime(seconds)
-                                    .setCrtime(seconds)
-                                    .setFileSize(mapping.getSerializedSize()))
-                            .build());
+                    path, NewEntries.inline(mapping.toByteString(), MODE, now).build());
             return mapping;
         });
     }

@@ -8,6 +8,7 @@ import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.Disk.Open;
 import dev.kelpfs.disk.DiskFile;
 import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.volume.copy.VolumeBackup;
 import dev.kelpfs.wire.filer.Entry;
@@ -145,7 +146,7 @@ public final class SavedMetadata {
                 for (String path : moved.roots()) {
                     Optional<Entry> now = filer.find(path);
                     if (now.isEmpty()) continue;
-                    sink.accept(record(parent(path), now.get()));
+                    sink.accept(record(EntryName.of(path).directory(), now.get()));
                     if (now.get().getIsDirectory())
                         walk.below(path, (parent, entry) -> sink.accept(record(parent, entry)));
                 }
@@ -170,10 +171,6 @@ public final class SavedMetadata {
 
     private static FullEntry record(String parent, Entry entry) {
         return FullEntry.newBuilder().setDir(parent).setEntry(entry).build();
-    }
-
-    private static String parent(String path) {
-        return path.substring(0, Math.max(1, path.lastIndexOf('/')));
     }
 
     /** Streams the staged entries, except those with excluded paths. */
@@ -275,7 +272,7 @@ public final class SavedMetadata {
                         missing.add(path);
                         continue;
                     }
-                    sink.accept(record(parent(path), now.get()));
+                    sink.accept(record(EntryName.of(path).directory(), now.get()));
                     addMissingVolumes(now.get(), revision);
                 }
             });

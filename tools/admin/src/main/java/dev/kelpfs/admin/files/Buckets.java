@@ -3,7 +3,7 @@ package dev.kelpfs.admin.files;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.filerclient.EntryEdits;
+import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
@@ -88,11 +88,12 @@ public final class Buckets {
      */
     public Entry change(String name, Change change) throws CommandException, IOException {
         requireValid(name);
-        return new EntryEdits(filer).apply(path(name), entries -> {
-            Entry old = required(name, entries.find(path(name)));
+        EntryPath path = EntryPath.parseStored(path(name));
+        return Edit.apply(filer, path, entries -> {
+            Entry old = required(name, entries.find(path));
             Entry.Builder bucket = old.toBuilder();
             change.apply(bucket);
-            if (!bucket.build().equals(old)) entries.put(path(name), bucket.build());
+            if (!bucket.build().equals(old)) entries.put(path, bucket.build());
             return bucket.build();
         });
     }

@@ -1,5 +1,6 @@
 package dev.kelpfs.admin.files;
 
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.ChangeStream;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.Change;
@@ -48,9 +49,8 @@ public final class PastChanges {
     public static void entries(FilerClient filer, long nanos, EntryWalk.Visitor visitor) throws IOException {
         visit(filer, nanos, change -> {
             if (change.after().isEmpty()) return;
-            String path = change.after().get().path();
             visitor.visit(
-                    path.substring(0, Math.max(1, path.lastIndexOf('/'))),
+                    EntryName.of(change.after().get().path()).directory(),
                     change.after().get().entry());
         });
     }

@@ -5,8 +5,8 @@ import dev.kelpfs.admin.Admin;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.Reporter;
 import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.fs.ToolFiles;
 import dev.kelpfs.identity.AccountName;
-import dev.kelpfs.identity.stored.IamAccount;
 import dev.kelpfs.identity.stored.IamFiles;
 import dev.kelpfs.identity.stored.RecordKind;
 import dev.kelpfs.identity.stored.StoredRecord;
@@ -31,8 +31,7 @@ public sealed class IdentityFiles permits IdentityChanges {
     }
 
     public static IdentityFiles of(Admin admin) throws ServerCallException {
-        return new IdentityFiles(
-                new IamFiles(new FilerStorage(admin.filer().client()), admin.clock(), IamAccount.DEFAULT));
+        return new IdentityFiles(IamFiles.exclusive(new ToolFiles(admin.filer().client()), admin.clock()));
     }
 
     /** Returns the sorted names of all records of one kind. */

@@ -11,7 +11,6 @@ import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.shell.command.Progress;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.BufferedInputStream;
@@ -197,16 +196,9 @@ final class TreeCopy {
     private void createDirectory(String path, FuseAttributes attributes) throws IOException {
         if (filer.find(path).map(Entry::getIsDirectory).orElse(false)) return;
 
-        FuseAttributes entryAttributes = attributes.toBuilder()
-                .setFileMode(attributes.getFileMode() | EntryMode.DIRECTORY)
-                .build();
-        filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(EntryName.of(path).directory())
-                .setEntry(Entry.newBuilder()
-                        .setName(EntryName.of(path).name())
-                        .setIsDirectory(true)
-                        .setAttributes(entryAttributes))
-                .build());
+        Entry.Builder directory = Entry.newBuilder().setIsDirectory(true).setAttributes(attributes);
+        directory.getAttributesBuilder().setFileMode(attributes.getFileMode() | EntryMode.DIRECTORY);
+        filer.create(EntryName.of(path).creation(directory.build()).build());
     }
 
     private void copy(Path file, String path, BasicFileAttributes attributes, Progress progress) throws IOException {

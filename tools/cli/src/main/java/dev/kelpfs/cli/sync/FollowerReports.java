@@ -5,14 +5,14 @@ import dev.kelpfs.cli.command.FilerAccess;
 import dev.kelpfs.cli.command.Invocation;
 import dev.kelpfs.cli.command.ToolRun;
 import dev.kelpfs.core.ServerAddress;
+import dev.kelpfs.entry.EntryName;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.sync.follow.Follower;
 import dev.kelpfs.sync.follow.FollowerStatus;
 import dev.kelpfs.sync.follow.ReportFiles;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -96,19 +96,11 @@ final class FollowerReports {
 
     private void report(FollowerStatus status, FilerClient filer) throws IOException {
         ByteString text = ByteString.copyFromUtf8(FollowerRun.json(status));
-        long now = invocation.context().clock().instant().getEpochSecond();
-        Entry file = Entry.newBuilder()
-                .setName(name(status))
-                .setContent(text)
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(FILE_MODE)
-                        .setMtime(now)
-                        .setCrtime(now)
-                        .setFileSize(text.size()))
+        Entry file = NewEntries.inline(
+                        text, FILE_MODE, invocation.context().clock().instant())
                 .build();
-        filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(ReportFiles.DIRECTORY.toString())
-                .setEntry(file)
+        filer.create(new EntryName(ReportFiles.DIRECTORY.toString(), name(status))
+                .creation(file)
                 .build());
     }
 

@@ -10,6 +10,7 @@ import dev.kelpfs.console.page.PageLinks;
 import dev.kelpfs.console.page.Table;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filesystem.FileTree;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Response;
@@ -17,7 +18,6 @@ import dev.kelpfs.s3.notification.DeliveryStatus;
 import dev.kelpfs.sync.follow.DesiredState;
 import dev.kelpfs.sync.follow.ReportFiles;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -217,17 +217,7 @@ public final class ReplicationPage {
                             .map(DesiredState::parse)
                             .orElse(DesiredState.DEFAULT))
                     .content();
-            FuseAttributes.Builder attributes = FuseAttributes.newBuilder()
-                    .setFileMode(FILE_MODE)
-                    .setMtime(now.getEpochSecond())
-                    .setCrtime(now.getEpochSecond())
-                    .setFileSize(content.size());
-            changes.put(
-                    path,
-                    Entry.newBuilder()
-                            .setContent(content)
-                            .setAttributes(attributes)
-                            .build());
+            changes.put(path, NewEntries.inline(content, FILE_MODE, now).build());
             return path;
         });
     }

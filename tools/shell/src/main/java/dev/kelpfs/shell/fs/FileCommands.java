@@ -1,17 +1,19 @@
 package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.admin.CommandException;
+import dev.kelpfs.admin.files.Edit;
 import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.entry.EntryMode;
-import dev.kelpfs.filerclient.EntryEdits;
+import dev.kelpfs.entry.EntryName;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
@@ -282,21 +284,15 @@ public final class FileCommands {
             if (existing.isEmpty()) requireNoFileAncestor(filer, path);
             if (path.equals("/") || existing.map(Entry::getIsDirectory).orElse(false)) continue;
             if (existing.isPresent()) throw new CommandException(path + " is a file");
-            long now = run.admin().clock().instant().getEpochSecond();
-            FuseAttributes attributes = FuseAttributes.newBuilder()
-                    .setFileMode(EntryMode.DIRECTORY | 0777)
-                    .setMtime(now)
-                    .setCrtime(now)
-                    .build();
+
             // Keep a directory that a client has created in the meantime, since it may be a bucket with settings.
-            Entry directory = Entry.newBuilder()
-                    .setName(Selection.name(path))
-                    .setIsDirectory(true)
-                    .setAttributes(attributes)
+            Entry directory = NewEntries.of(
+                            EntryMode.DIRECTORY | 0777, run.admin().clock().instant())
                     .build();
-            new EntryEdits(filer).apply(path, entries -> {
-                Optional<Entry> current = entries.find(path);
-                if (current.isEmpty()) entries.put(path, directory);
+            EntryPath at = EntryPath.parseStored(path);
+            Edit.apply(filer, at, entries -> {
+                Optional<Entry> current = entries.find(at);
+                if (current.isEmpty()) entries.put(at, directory);
                 else if (!current.get().getIsDirectory()) throw new CommandException(path + " is a file");
                 return path;
             });
@@ -305,7 +301,9 @@ public final class FileCommands {
 
     /** Rejects a path under a file, since creating it would turn the file into a directory. */
     private static void requireNoFileAncestor(FilerClient filer, String path) throws CommandException, IOException {
-        for (String ancestor = Selection.parent(path); !ancestor.equals("/"); ancestor = Selection.parent(ancestor)) {
+        for (String ancestor = EntryName.of(path).directory();
+                !ancestor.equals("/");
+                ancestor = EntryName.of(ancestor).directory()) {
             Optional<Entry> entry = filer.find(ancestor);
             if (entry.isEmpty()) continue;
             if (!entry.get().getIsDirectory())
@@ -319,7 +317,8 @@ public final class FileCommands {
         FilerClient filer = run.filer();
         String from = Paths.resolve(run, run.arguments().getFirst());
         String to = Paths.resolve(run, run.arguments().getLast());
-        if (Selection.isDirectory(filer, to)) to = EntryWalk.join(to, Selection.name(from));
+        if (Selection.isDirectory(filer, to))
+            to = EntryWalk.join(to, EntryName.of(from).name());
         try {
             filer.rename(from, to);
         } catch (FilerException e) {
@@ -344,10 +343,8 @@ public final class FileCommands {
                         && !filer.list(path, "", "", 1).isEmpty()) {
                     throw new CommandException("directory " + path + " is not empty; use -r to delete it recursively");
                 }
-                filer.delete(DeleteEntryRequest.newBuilder()
-                        .setDirectory(Selection.parent(path))
-                        .setName(Selection.name(path))
-                        .setIsDeleteData(true)
+                filer.delete(EntryName.of(path)
+                        .deletion()
                         .setIsRecursive(run.flags().isOn("r"))
                         .setIgnoreRecursiveError(run.flags().isOn("f"))
                         .build());

@@ -4,6 +4,7 @@ import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.VolumeId;
 import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.ReplicatedVolume;
@@ -118,7 +119,7 @@ final class FsDistributeChunksCommand {
         }
         FilerClient filer = run.filer();
         int count = EntryChunks.move(
-                        filer, Selection.parent(path), file, chunk -> Optional.ofNullable(moved.get(chunk)))
+                        filer, EntryName.of(path).directory(), file, chunk -> Optional.ofNullable(moved.get(chunk)))
                 .orElseThrow(() -> new CommandException(path + " was modified concurrently; run the command again"));
         run.out().println("moved " + count + " chunks");
     }

@@ -2,8 +2,8 @@ package dev.kelpfs.shell.fs;
 
 import dev.kelpfs.core.FileId;
 import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import java.io.IOException;
@@ -29,10 +29,8 @@ public final class LostFiles {
     public boolean delete(String path) throws IOException {
         Optional<Entry> file = filer.find(path);
         if (file.isEmpty() || !isLost(file.get())) return false;
-        return filer.delete(DeleteEntryRequest.newBuilder()
-                .setDirectory(Selection.parent(path))
-                .setName(Selection.name(path))
-                .setIsDeleteData(true)
+        return filer.delete(EntryName.of(path)
+                .deletion()
                 // Do not delete the file if it was rewritten in the meantime.
                 .setIfNotModifiedAfter(file.get().getAttributes().getMtime())
                 .build());

@@ -7,6 +7,7 @@ import dev.kelpfs.admin.files.EntryWalk;
 import dev.kelpfs.admin.files.MetadataFile;
 import dev.kelpfs.core.config.ConfigurationException;
 import dev.kelpfs.core.config.LocalPath;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
@@ -162,7 +163,7 @@ public final class MetadataCommands {
             };
             if (!path.equals("/")) {
                 save.visit(
-                        Selection.parent(path),
+                        EntryName.of(path).directory(),
                         filer.find(path).orElseThrow(() -> new IOException(path + " not found")));
             }
             if (Selection.isDirectory(filer, path)) new EntryWalk(filer, progress).below(path, save);

@@ -20,7 +20,8 @@ record Selection(String directory, String prefix) {
      */
     static Selection of(FilerClient filer, String path) throws CommandException, IOException {
         if (isDirectory(filer, path)) return new Selection(path, "");
-        Selection selection = new Selection(parent(path), name(path));
+        Selection selection =
+                new Selection(EntryName.of(path).directory(), EntryName.of(path).name());
         if (filer.list(selection.directory, "", selection.prefix, 1).isEmpty()) {
             throw new CommandException("no entries match " + path);
         }
@@ -29,14 +30,5 @@ record Selection(String directory, String prefix) {
 
     static boolean isDirectory(FilerClient filer, String path) throws IOException {
         return path.equals("/") || filer.find(path).map(Entry::getIsDirectory).orElse(false);
-    }
-
-    static String parent(String path) {
-        return EntryName.of(path).directory();
-    }
-
-    /** Returns the last path segment; empty for the root. */
-    static String name(String path) {
-        return EntryName.of(path).name();
     }
 }

@@ -1,17 +1,17 @@
 package dev.kelpfs.shell.remote;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.entry.EntryPath;
-import dev.kelpfs.filerclient.EntryEdits;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
+import dev.kelpfs.fs.ToolFiles;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteMounts.Location;
 import dev.kelpfs.remote.RemoteObject;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.remote.MetadataRule.Action;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.filer.RemoteEntry;
@@ -29,7 +29,7 @@ final class MetadataSync {
     private static final int FILE_MODE = 0660;
 
     private final FilerClient filer;
-    private final EntryEdits edits;
+    private final ToolFiles files;
     private final RemoteStorage storage;
     private final String directory;
     private final Location location;
@@ -50,7 +50,7 @@ final class MetadataSync {
      */
     MetadataSync(FilerClient filer, RemoteStorage storage, String directory, Location location) {
         this.filer = filer;
-        this.edits = new EntryEdits(filer, List.of(RemoteMounts.SIGNATURE));
+        this.files = new ToolFiles(filer, RemoteMounts.SIGNATURE);
         this.storage = storage;
         this.directory = directory;
         this.location = location;
@@ -82,23 +82,16 @@ final class MetadataSync {
             return;
         }
         seen.add(path);
+        EntryName at = EntryName.of(path);
         Action action = MetadataRule.decide(
-                object, Optional.ofNullable(entries(parent(path)).get(name(path))));
+                object, Optional.ofNullable(entries(at.directory()).get(at.name())));
         if (action == Action.CREATE) action = create(path, object);
-        else if (action == Action.UPDATE) action = update(path, object);
+        else if (action == Action.UPDATE) action = update(EntryPath.parse(path), object);
         count(action);
     }
 
     private void count(Action action) {
         counts.merge(action, 1, Integer::sum);
-    }
-
-    private static String parent(String path) {
-        return path.substring(0, path.lastIndexOf('/'));
-    }
-
-    private static String name(String path) {
-        return path.substring(path.lastIndexOf('/') + 1);
     }
 
     private Map<String, Entry> entries(String parentPath) throws IOException {
@@ -112,31 +105,29 @@ final class MetadataSync {
 
     private Action create(String path, RemoteObject object) throws IOException {
         try {
-            filer.create(CreateEntryRequest.newBuilder()
-                    .setDirectory(parent(path))
-                    .setEntry(file(path, object))
+            filer.create(EntryName.of(path)
+                    .creation(file(object))
                     .setOExcl(true)
                     .addSignatures(RemoteMounts.SIGNATURE)
                     .build());
             return Action.CREATE;
         } catch (FilerException e) {
             if (e.reason() != Reason.ALREADY_EXISTS) throw e;
-            return update(path, object);
+            return update(EntryPath.parse(path), object);
         }
     }
 
     /** Decides again while the path is locked, because a client may have written the file since it was listed. */
-    private Action update(String path, RemoteObject object) throws IOException {
-        return edits.apply(path, entries -> {
+    private Action update(EntryPath path, RemoteObject object) throws IOException {
+        return files.change(List.of(path), entries -> {
             Action action = MetadataRule.decide(object, entries.find(path));
-            if (action == Action.CREATE || action == Action.UPDATE) entries.put(path, file(path, object));
+            if (action == Action.CREATE || action == Action.UPDATE) entries.put(path, file(object));
             return action;
         });
     }
 
-    private Entry file(String path, RemoteObject object) {
+    private Entry file(RemoteObject object) {
         return Entry.newBuilder()
-                .setName(name(path))
                 .setAttributes(FuseAttributes.newBuilder()
                         .setFileMode(FILE_MODE)
                         .setFileSize(object.bytes())
@@ -158,13 +149,13 @@ final class MetadataSync {
             if (child.getValue().getIsDirectory()) {
                 deleteStale(path);
             } else if (!seen.contains(path) && MetadataRule.isUnchanged(child.getValue())) {
-                count(delete(path));
+                count(delete(EntryPath.parseStored(path)));
             }
         }
     }
 
-    private Action delete(String path) throws IOException {
-        return edits.apply(path, entries -> {
+    private Action delete(EntryPath path) throws IOException {
+        return files.change(List.of(path), entries -> {
             if (!entries.find(path).map(MetadataRule::isUnchanged).orElse(true)) return Action.KEEP;
             entries.delete(path);
             return Action.DELETE;

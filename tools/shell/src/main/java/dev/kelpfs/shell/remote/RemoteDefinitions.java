@@ -3,14 +3,16 @@ package dev.kelpfs.shell.remote;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.admin.CommandException;
-import dev.kelpfs.filerclient.EntryEdits;
+import dev.kelpfs.admin.files.Edit;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerClient;
+import dev.kelpfs.fs.Changes;
 import dev.kelpfs.remote.EndpointPolicy;
 import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.remote.RemoteStorages;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import dev.kelpfs.wire.remote.RemoteConf;
 import dev.kelpfs.wire.remote.RemoteStorageLocation;
 import dev.kelpfs.wire.remote.RemoteStorageMapping;
@@ -24,7 +26,7 @@ import java.util.Optional;
 
 /** The remote storage and mount configuration under a filer's {@code /etc/remote}. */
 record RemoteDefinitions(FilerClient filer, InstantSource clock) {
-    private static final String MAPPING = RemoteMounts.DIRECTORY + "/" + RemoteMounts.MAPPING;
+    private static final EntryPath MAPPING = EntryPath.of(RemoteMounts.DIRECTORY, RemoteMounts.MAPPING);
     private static final int MODE = 0600;
 
     List<RemoteConf> storages() throws IOException {
@@ -50,7 +52,7 @@ record RemoteDefinitions(FilerClient filer, InstantSource clock) {
      * @throws CommandException if no remote storage with that name is configured
      */
     RemoteStorage open(String name) throws IOException, CommandException {
-        Entry file = filer.find(path(name)).orElseThrow(() -> notFound(name));
+        Entry file = filer.find(path(name).toString()).orElseThrow(() -> notFound(name));
         return RemoteStorages.open(parse(file), EndpointPolicy.ANY);
     }
 
@@ -78,7 +80,7 @@ record RemoteDefinitions(FilerClient filer, InstantSource clock) {
     }
 
     RemoteMounts mounts() throws IOException {
-        return new RemoteMounts(mapping(filer.find(MAPPING)));
+        return new RemoteMounts(mapping(filer.find(MAPPING.toString())));
     }
 
     private RemoteStorageMapping mapping(Optional<Entry> file) throws IOException {
@@ -128,29 +130,21 @@ record RemoteDefinitions(FilerClient filer, InstantSource clock) {
     /** A change to the configuration. It may run more than once. */
     @FunctionalInterface
     private interface Change {
-        void apply(EntryEdits.Entries entries) throws CommandException, IOException;
+        void apply(Changes entries) throws CommandException, IOException;
     }
 
     private void change(Change change) throws CommandException, IOException {
-        new EntryEdits(filer).apply(RemoteMounts.DIRECTORY, entries -> {
+        Edit.apply(filer, MAPPING.parent(), entries -> {
             change.apply(entries);
             return true;
         });
     }
 
-    private static String path(String storage) {
-        return RemoteMounts.DIRECTORY + "/" + storage + RemoteMounts.CONFIGURATION_SUFFIX;
+    private static EntryPath path(String storage) {
+        return EntryPath.parseStored(RemoteMounts.DIRECTORY + "/" + storage + RemoteMounts.CONFIGURATION_SUFFIX);
     }
 
     private Entry file(ByteString content) {
-        long now = clock.instant().getEpochSecond();
-        return Entry.newBuilder()
-                .setContent(content)
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setFileMode(MODE)
-                        .setMtime(now)
-                        .setCrtime(now)
-                        .setFileSize(content.size()))
-                .build();
+        return NewEntries.inline(content, MODE, clock.instant()).build();
     }
 }

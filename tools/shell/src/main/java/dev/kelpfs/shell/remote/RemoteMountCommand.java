@@ -2,16 +2,15 @@ package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
-import dev.kelpfs.entry.EntryName;
-import dev.kelpfs.filerclient.EntryEdits;
+import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
+import dev.kelpfs.fs.ToolFiles;
 import dev.kelpfs.remote.RemoteStorage;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
-import dev.kelpfs.wire.filer.RemoteEntry;
 import dev.kelpfs.wire.remote.RemoteStorageLocation;
 import java.io.IOException;
 import java.time.Instant;
@@ -153,19 +152,12 @@ final class RemoteMountCommand {
 
         Instant now = run.admin().clock().instant();
         // Record the exact creation time: deletions from before this time are not propagated to the remote storage.
-        FuseAttributes.Builder attributes = FuseAttributes.newBuilder()
-                .setFileMode(DIRECTORY_MODE)
-                .setMtime(now.getEpochSecond())
-                .setCrtime(now.getEpochSecond())
-                .setCrtimeNs(now.getNano());
-        Entry directory = Entry.newBuilder()
-                .setName(EntryName.of(path).name())
-                .setIsDirectory(true)
-                .setAttributes(attributes)
-                .setRemoteEntry(RemoteEntry.newBuilder().setStorageName(storage))
-                .build();
-        new EntryEdits(filer).apply(path, entries -> {
-            if (entries.find(path).isEmpty()) entries.put(path, directory);
+        Entry.Builder directory = NewEntries.of(DIRECTORY_MODE, now).setIsDirectory(true);
+        directory.getAttributesBuilder().setCrtime(now.getEpochSecond()).setCrtimeNs(now.getNano());
+        directory.getRemoteEntryBuilder().setStorageName(storage);
+        EntryPath at = EntryPath.parseStored(path);
+        new ToolFiles(filer).change(List.of(at), entries -> {
+            if (entries.find(at).isEmpty()) entries.put(at, directory.build());
             return path;
         });
     }

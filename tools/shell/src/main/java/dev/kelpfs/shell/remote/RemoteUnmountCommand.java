@@ -2,6 +2,7 @@ package dev.kelpfs.shell.remote;
 
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.ServerCallException;
+import dev.kelpfs.entry.EntryName;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Reason;
@@ -11,7 +12,6 @@ import dev.kelpfs.remote.RemoteMounts;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.Progress;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.filer.DeleteEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
 import java.io.IOException;
 import java.util.LinkedHashMap;
@@ -107,10 +107,8 @@ final class RemoteUnmountCommand {
     private static void delete(FilerClient filer, String directory, Entry entry) throws IOException {
         try {
             // Delete conditionally, so that a concurrently modified file is kept.
-            filer.delete(DeleteEntryRequest.newBuilder()
-                    .setDirectory(directory)
-                    .setName(entry.getName())
-                    .setIsDeleteData(true)
+            filer.delete(new EntryName(directory, entry.getName())
+                    .deletion()
                     .setIfNotModifiedAfter(
                             entry.getIsDirectory() ? 0 : entry.getAttributes().getMtime())
                     .addSignatures(RemoteMounts.SIGNATURE)

@@ -7,13 +7,13 @@ import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.admin.iam.IdentityFiles;
 import dev.kelpfs.core.KelpVersion;
 import dev.kelpfs.entry.EntryMode;
+import dev.kelpfs.entry.EntryName;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.repair.cluster.CollectionTotals;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,21 +113,14 @@ public final class BucketCommands {
             throw new CommandException(
                     "bucket names must be 3 to 63 lowercase letters, digits, dots and hyphens, got \"" + name + "\"");
         }
-        long now = run.admin().clock().instant().getEpochSecond();
-        Entry.Builder bucket = Entry.newBuilder()
-                .setName(name)
-                .setIsDirectory(true)
-                .setAttributes(FuseAttributes.newBuilder()
-                        .setMtime(now)
-                        .setCrtime(now)
-                        .setFileMode(EntryMode.DIRECTORY | 0777));
+        Entry.Builder bucket =
+                NewEntries.of(EntryMode.DIRECTORY | 0777, run.admin().clock().instant());
         String owner = run.flags().text("owner");
         if (!owner.isEmpty()) ownerChange(run, owner).apply(bucket);
         if (run.flags().isOn("withLock")) enableLock(bucket);
         buckets.filer()
-                .create(CreateEntryRequest.newBuilder()
-                        .setDirectory(buckets.directory())
-                        .setEntry(bucket)
+                .create(new EntryName(buckets.directory(), name)
+                        .creation(bucket.build())
                         .setOExcl(true)
                         .build());
         run.out().println("created bucket " + name);

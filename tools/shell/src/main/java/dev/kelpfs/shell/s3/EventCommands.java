@@ -4,13 +4,13 @@ import com.google.protobuf.ByteString;
 import dev.kelpfs.admin.CommandException;
 import dev.kelpfs.admin.files.Buckets;
 import dev.kelpfs.core.json.JsonObject;
+import dev.kelpfs.entry.EntryName;
+import dev.kelpfs.entry.NewEntries;
 import dev.kelpfs.filerclient.FilerClient;
 import dev.kelpfs.flags.Flag;
 import dev.kelpfs.shell.command.CommandRun;
 import dev.kelpfs.shell.command.ShellCommand;
-import dev.kelpfs.wire.filer.CreateEntryRequest;
 import dev.kelpfs.wire.filer.Entry;
-import dev.kelpfs.wire.filer.FuseAttributes;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -160,22 +160,13 @@ public final class EventCommands {
             if (!parts.containsKey(setting)) run.required(setting);
         }
         ByteString content = ByteString.copyFromUtf8(json.toString());
-        long now = run.admin().clock().instant().getEpochSecond();
+        Entry.Builder file =
+                NewEntries.inline(content, MODE, run.admin().clock().instant());
         // Delivery starts from the target's creation time, so preserve it across updates.
-        long created = filer.find(path(name))
-                .map(old -> old.getAttributes().getCrtime())
-                .orElse(now);
-        filer.create(CreateEntryRequest.newBuilder()
-                .setDirectory(DIRECTORY)
-                .setEntry(Entry.newBuilder()
-                        .setName(name + SUFFIX)
-                        .setContent(content)
-                        .setAttributes(FuseAttributes.newBuilder()
-                                .setFileMode(MODE)
-                                .setMtime(now)
-                                .setCrtime(created)
-                                .setFileSize(content.size())))
-                .build());
+        filer.find(path(name))
+                .ifPresent(old -> file.getAttributesBuilder()
+                        .setCrtime(old.getAttributes().getCrtime()));
+        filer.create(EntryName.of(path(name)).creation(file.build()).build());
         run.out().println(arn(name, kind));
     }
 
@@ -199,13 +190,9 @@ public final class EventCommands {
                     "target " + name + " is still used by buckets " + String.join(", ", dependentBuckets)
                             + "; update them first with aws s3api put-bucket-notification-configuration");
         }
-        remove(filer, DIRECTORY, name + SUFFIX);
-        remove(filer, DELIVERIES, name);
-        remove(filer, DELIVERIES, name + ".buckets");
-    }
-
-    private static void remove(FilerClient filer, String directory, String name) throws IOException {
-        filer.delete(directory, name, false);
+        filer.delete(DIRECTORY, name + SUFFIX, false);
+        filer.delete(DELIVERIES, name, false);
+        filer.delete(DELIVERIES, name + ".buckets", false);
     }
 
     private static void list(CommandRun run, FilerClient filer) throws CommandException, IOException {
