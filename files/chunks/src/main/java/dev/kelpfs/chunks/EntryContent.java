@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import com.google.protobuf.ByteString;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.entry.ChunkIds;
+import dev.kelpfs.entry.WriteAttributes;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.filer.SSEType;
@@ -117,5 +118,10 @@ public final class EntryContent {
         } catch (IllegalArgumentException e) {
             return new byte[0];
         }
+    }
+
+    /** Returns whether a file has server-side encryption, or is a draft that will have it. Its content must not be stored anywhere in the clear. */
+    public static boolean isConfidential(Entry entry) {
+        return isEncryptedByGateway(entry) || entry.containsExtended(WriteAttributes.ENCRYPTION);
     }
 }

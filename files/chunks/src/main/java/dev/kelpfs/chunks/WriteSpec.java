@@ -2,6 +2,7 @@ package dev.kelpfs.chunks;
 
 import dev.kelpfs.client.Placement;
 import dev.kelpfs.core.Ttl;
+import dev.kelpfs.wire.filer.Entry;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param synced whether the data must be on disk on all replicas before the file is acknowledged
  * @param chunkBytes the maximum chunk size, or 0 if unspecified
  * @param inlining whether the content may be stored in the entry
+ * @param encrypted whether each chunk gets a key of its own, even if the settings do not call for that
  */
 public record WriteSpec(
         String mime,
@@ -28,7 +30,8 @@ public record WriteSpec(
         Optional<Ttl> ttl,
         Optional<Boolean> synced,
         int chunkBytes,
-        Inlining inlining) {
+        Inlining inlining,
+        boolean encrypted) {
     /** Media type for data that must never be compressed, because it may be read in ranges or is encrypted. */
     public static final String NOT_COMPRESSED = "application/x-uncompressed";
     /** Maximum size of inline content. Kept small because an entry is always read and written in full. */
@@ -72,36 +75,57 @@ public record WriteSpec(
      */
     public static WriteSpec of(String mime, long expectedBytes) {
         return new WriteSpec(
-                mime, expectedBytes, 0, 0, Place.ANY, Optional.empty(), Optional.empty(), 0, Inlining.NONE);
+                mime, expectedBytes, 0, 0, Place.ANY, Optional.empty(), Optional.empty(), 0, Inlining.NONE, false);
     }
 
     /** Returns a copy for content that starts at the given file offset. */
     public WriteSpec at(long start) {
-        return new WriteSpec(mime, expectedBytes, start, modifiedNanos, place, ttl, synced, chunkBytes, inlining);
+        return new WriteSpec(
+                mime, expectedBytes, start, modifiedNanos, place, ttl, synced, chunkBytes, inlining, encrypted);
     }
 
     public WriteSpec modified(long nanos) {
-        return new WriteSpec(mime, expectedBytes, offset, nanos, place, ttl, synced, chunkBytes, inlining);
+        return new WriteSpec(mime, expectedBytes, offset, nanos, place, ttl, synced, chunkBytes, inlining, encrypted);
     }
 
     public WriteSpec placed(Place value) {
-        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, value, ttl, synced, chunkBytes, inlining);
+        return new WriteSpec(
+                mime, expectedBytes, offset, modifiedNanos, value, ttl, synced, chunkBytes, inlining, encrypted);
     }
 
     public WriteSpec withTtl(Ttl time) {
         return new WriteSpec(
-                mime, expectedBytes, offset, modifiedNanos, place, Optional.of(time), synced, chunkBytes, inlining);
+                mime,
+                expectedBytes,
+                offset,
+                modifiedNanos,
+                place,
+                Optional.of(time),
+                synced,
+                chunkBytes,
+                inlining,
+                encrypted);
     }
 
     public WriteSpec withSync(Optional<Boolean> value) {
-        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, place, ttl, value, chunkBytes, inlining);
+        return new WriteSpec(
+                mime, expectedBytes, offset, modifiedNanos, place, ttl, value, chunkBytes, inlining, encrypted);
     }
 
     public WriteSpec withChunksOf(int bytes) {
-        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, bytes, inlining);
+        return new WriteSpec(
+                mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, bytes, inlining, encrypted);
     }
 
     public WriteSpec with(Inlining value) {
-        return new WriteSpec(mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, chunkBytes, value);
+        return new WriteSpec(
+                mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, chunkBytes, value, encrypted);
+    }
+
+    /** Returns a copy for new data in a file, which must not reach a volume server in the clear if the file is encrypted. */
+    public WriteSpec within(Entry file) {
+        if (!EntryContent.isConfidential(file)) return this;
+        return new WriteSpec(
+                mime, expectedBytes, offset, modifiedNanos, place, ttl, synced, chunkBytes, inlining, true);
     }
 }

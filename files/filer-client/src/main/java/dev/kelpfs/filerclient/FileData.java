@@ -173,7 +173,10 @@ public final class FileData implements AutoCloseable {
                 .expecting(spec.expectedBytes())
                 .inliningBelow(inlineBelowBytes(path, spec))
                 .withFormat(new WritePlan.Format(
-                        chunkBytes, spec.mime(), encrypts(now), spec.synced().orElse(false)));
+                        chunkBytes,
+                        spec.mime(),
+                        spec.encrypted() || encrypts(now),
+                        spec.synced().orElse(false)));
     }
 
     /** Returns the placement requested by the writer. The filer applies the path rules when it assigns a file id. */

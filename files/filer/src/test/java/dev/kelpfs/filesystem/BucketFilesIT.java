@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.chunks.ChunkManifests;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
+import dev.kelpfs.core.Durability;
 import dev.kelpfs.core.Md5;
 import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryMode;
@@ -31,7 +33,6 @@ import dev.kelpfs.fs.FileApi;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.fs.WholeFiles;
 import dev.kelpfs.serving.Server;
-import dev.kelpfs.testkit.Await;
 import dev.kelpfs.testkit.TestDirectory;
 import dev.kelpfs.wire.filer.Entry;
 import dev.kelpfs.wire.filer.EventNotification;
@@ -71,7 +72,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The rules of buckets as the file API enforces them, in one filer's process and over the network on another. */
+/** The rules of buckets as the file API enforces them, in the filer's process and over the network. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BucketFilesIT {
     private static final int CHUNK_BYTES = 64 << 10;
@@ -100,14 +101,10 @@ class BucketFilesIT {
     void start() throws Exception {
         directory = TestDirectory.create("bucket-files");
         cluster = FilerCluster.start(directory);
-        Server filer = cluster.filer("first", config -> config.with(FilerConfig.GROUP, "both"));
-        cluster.filer("second", config -> config.with(FilerConfig.GROUP, "both"));
+        Server filer = cluster.filer("names", config -> config.with(FilerConfig.DURABILITY, Durability.RELAXED));
         stored = new LocalFileTree(cluster.files().stored());
         local = new LocalFileTree(cluster.files());
         remote = RemoteFileTree.connect(FilerClientOptions.of(filer.address()), id -> "");
-        EntryPath marker = EntryPath.parse("/joined");
-        remote.create(marker, folder());
-        Await.until("the second filer has joined", Await.MAX_TIMEOUT, () -> exists(marker));
     }
 
     @AfterAll
@@ -115,14 +112,6 @@ class BucketFilesIT {
         remote.close();
         cluster.close();
         directory.close();
-    }
-
-    private boolean exists(EntryPath path) {
-        try {
-            return local.find(path).isPresent();
-        } catch (IOException e) {
-            return false;
-        }
     }
 
     private FileTree files(Side side) {
@@ -342,6 +331,44 @@ class BucketFilesIT {
         assertThat(read(files, path)).isEqualTo(SECRET + "PLAINTEXT-" + SECRET.repeat(98));
         assertThat(stored.find(path).orElseThrow().getChunks(0).getSseMetadata())
                 .isNotEqualTo(before.getChunks(0).getSseMetadata());
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anEncryptedFileStaysEncryptedAfterTheDefaultIsRemoved(Side side) throws IOException {
+        FileTree files = files(side);
+        EntryPath path = in(Kind.ENCRYPTED).child("f");
+        put(files, path, SECRET);
+        configure(path.parent().parent(), _ -> {});
+        OpenFile file = open(files, path);
+        file.append(buffer(SECRET));
+        file.spill();
+        assertNoPlaintext(file.uploaded());
+        file.commit(path, false);
+        file.append(buffer(SECRET));
+        file.commit(path, false);
+        assertNoPlaintext(file.stored());
+        file.finish(path);
+
+        assertThat(read(files, path)).isEqualTo(SECRET.repeat(3));
+        assertThat(EntryContent.isEncryptedByGateway(stored.find(path).orElseThrow()))
+                .isTrue();
+    }
+
+    @Test
+    void aVersionWithManifestsCanBeTruncatedWithoutSharingData() throws IOException {
+        EntryPath path = in(Kind.VERSIONED).child("f");
+        FileChunk one = local.storeChunk(path, new byte[] {'x'}, WriteSpec.of("", 1));
+        List<FileChunk> chunks = new ArrayList<>();
+        for (int i = 0; i < ChunkManifests.CHUNKS_PER_MANIFEST; i++)
+            chunks.add(one.toBuilder().setOffset(i).build());
+        local.create(path, blank(0640).addAllChunks(chunks).build());
+        assertThat(versions(path).getFirst().getChunksList()).singleElement().matches(FileChunk::getIsChunkManifest);
+
+        Entry cut = remote.modify(path, EntryModification.newBuilder().setCutTo(3));
+
+        assertThat(read(remote, cut)).isEqualTo("xxx");
+        assertThat(cut.getChunksList()).map(ChunkIds::of).doesNotContain(ChunkIds.of(one));
     }
 
     @ParameterizedTest

@@ -117,13 +117,14 @@ public final class OpenFile {
      */
     public OpenFile(FileApi files, Settings settings, Supplier<EntryPath> path, Entry entry, BlockPool readMemory) {
         this.files = files;
-        this.settings = settings;
+        this.settings =
+                new Settings(settings.data.within(entry), settings.maxUploads, settings.threads, settings.clock);
         this.path = path;
         this.entry = entry;
         this.draft = WriteAttributes.draftOf(entry);
         this.size = EntryContent.size(entry);
         this.dirty = new DirtySegments(settings.data.chunkBytes());
-        this.uploads = new Uploads(files, settings, path);
+        this.uploads = new Uploads(files, this.settings, path);
         this.reads = new ReadAhead(new StoredBytes(files)::read, files::beforeBlocking, settings.threads, readMemory);
     }
 

@@ -117,7 +117,7 @@ final class FileWrites {
             return files.write(
                     path,
                     content,
-                    options.writeSpec(file.mime(), expectedBytes),
+                    options.writeSpec(file.mime(), expectedBytes).within(current.orElse(Entry.getDefaultInstance())),
                     stored -> {
                         file.check(stored.md5());
                         check.run();

@@ -69,7 +69,7 @@ public record Modifications(BucketFiles namespace, ManifestWriter manifestWriter
         Optional<List<FileChunk>> rearranged = rearranged(path, seen, request, ttl, stored);
         List<FileChunk> added = new ArrayList<>(request.getChunksList());
         for (ContentPiece piece : request.getPiecesList()) {
-            if (!piece.getContent().isEmpty()) added.add(store(path, ttl, piece, stored));
+            if (!piece.getContent().isEmpty()) added.add(store(path, seen, ttl, piece, stored));
         }
         Written written = commit(
                 stored,
@@ -159,6 +159,7 @@ public record Modifications(BucketFiles namespace, ManifestWriter manifestWriter
         if (!file.getContent().isEmpty())
             plain.add(store(
                     path,
+                    file,
                     ttl,
                     ContentPiece.newBuilder().setContent(file.getContent()).build(),
                     stored));
@@ -191,7 +192,8 @@ public record Modifications(BucketFiles namespace, ManifestWriter manifestWriter
     }
 
     /** Stores a piece as one chunk, uncompressed because a volume server would inflate all of it for every range read. */
-    private FileChunk store(EntryPath path, Ttl ttl, ContentPiece piece, List<FileChunk> stored) throws IOException {
+    private FileChunk store(EntryPath path, Entry file, Ttl ttl, ContentPiece piece, List<FileChunk> stored)
+            throws IOException {
         WriteSpec spec = WriteSpec.of(
                         WriteSpec.NOT_COMPRESSED, piece.getContent().size())
                 .at(piece.getOffset())
@@ -199,7 +201,7 @@ public record Modifications(BucketFiles namespace, ManifestWriter manifestWriter
                 .withTtl(ttl)
                 .withSync(piece.getSynced() ? Optional.of(true) : Optional.empty())
                 .placed(new Place("", piece.getReplication(), "", "", "", ""));
-        FileChunk chunk = files.store(path, piece.getContent().toByteArray(), spec);
+        FileChunk chunk = files.store(path, piece.getContent().toByteArray(), spec.within(file));
         stored.add(chunk);
         return chunk;
     }

@@ -141,7 +141,10 @@ public final class FileWriter {
                 .expecting(spec.expectedBytes())
                 .inliningBelow(inlineBelowBytes(path, spec))
                 .withFormat(new WritePlan.Format(
-                        chunkBytes, spec.mime(), settings.encryptsData || encrypted.contains(path), isSynced));
+                        chunkBytes,
+                        spec.mime(),
+                        settings.encryptsData || spec.encrypted() || encrypted.contains(path),
+                        isSynced));
     }
 
     private int inlineBelowBytes(EntryPath path, WriteSpec spec) {

@@ -74,7 +74,8 @@ public final class ContentEncryption {
                 spec.ttl(),
                 spec.synced(),
                 spec.chunkBytes(),
-                spec.inlining());
+                spec.inlining(),
+                spec.encrypted());
         return files.write(
                 path,
                 encrypted,

@@ -143,7 +143,7 @@ final class BackupTarget implements ChangeTarget {
         if (!entry.getAttributes().getSymlinkTarget().isEmpty()) {
             throw new IOException(located.path() + " is a symbolic link, which a file backup cannot store");
         }
-        if (EntryContent.isEncryptedByGateway(entry)) {
+        if (EntryContent.isConfidential(entry)) {
             throw new IOException(located.path()
                     + " was encrypted by the S3 gateway and stays readable only when replicated to another cluster");
         }

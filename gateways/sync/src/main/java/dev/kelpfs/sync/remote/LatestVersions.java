@@ -125,7 +125,7 @@ final class LatestVersions {
     }
 
     private void upload(RemoteStorage storage, String object, Entry version, Location location) throws IOException {
-        if (EntryContent.isEncryptedByGateway(version)) {
+        if (EntryContent.isConfidential(version)) {
             throw new IOException(object + " is encrypted by the S3 gateway and can only be read through it");
         }
         ObjectUpload.put(

@@ -158,7 +158,7 @@ final class WriteBackTarget implements ChangeTarget {
     }
 
     private void upload(RemoteStorage storage, String path, Entry entry, Location target) throws IOException {
-        if (EntryContent.isEncryptedByGateway(entry)) {
+        if (EntryContent.isConfidential(entry)) {
             throw new IOException(path + " is encrypted by the S3 gateway and can only be read through it");
         }
         RemoteObject object = ObjectUpload.put(
