@@ -27,6 +27,7 @@ final class FileCalls {
     private static final Logger LOG = LoggerFactory.getLogger(FileCalls.class);
     private static final int PERMISSIONS = 07777;
     private static final int SEEK_DATA = 3;
+    private static final long READ_ONLY = 0;
 
     private final MountContext mount;
     private final OpenInodes files;
@@ -56,7 +57,7 @@ final class FileCalls {
         if (created.isNew()) {
             files.open(node, created.entry());
             node.setContentStamp(ContentStamp.of(created.entry()));
-            response.putOpened(0, OpenFlags.KEEP_CACHE);
+            response.putOpened(handle(flags), OpenFlags.KEEP_CACHE);
         } else {
             try {
                 open(node, flags, request.intAt(12), response);
@@ -82,7 +83,7 @@ final class FileCalls {
         boolean isLocalOnly = known.isPresent()
                 && (known.get().hasChanges() || mount.nodes().path(node).isEmpty());
         Optional<OpenInode> reopened = isLocalOnly ? files.reopen(node, known.get()) : Optional.empty();
-        if (reopened.isPresent()) response.putOpened(0, OpenFlags.KEEP_CACHE);
+        if (reopened.isPresent()) response.putOpened(handle(flags), OpenFlags.KEEP_CACHE);
         OpenInode file = reopened.isPresent() ? reopened.get() : openStored(node, flags, mark, response);
         if ((flags & OpenFlags.TRUNCATE) != 0) file.resize(0, (fuseFlags & OpenFlags.KILL_PRIVILEGES_BY_OPEN) != 0);
     }
@@ -112,7 +113,7 @@ final class FileCalls {
         long stamp = ContentStamp.of(entry);
         boolean keepsCache = node.contentStamp() == stamp;
         node.setContentStamp(stamp);
-        response.putOpened(0, keepsCache ? OpenFlags.KEEP_CACHE : 0);
+        response.putOpened(handle(flags), keepsCache ? OpenFlags.KEEP_CACHE : 0);
         return file;
     }
 
@@ -125,6 +126,15 @@ final class FileCalls {
         // Content that is about to be dropped need not be fetched.
         boolean isDropped = (flags & OpenFlags.TRUNCATE) != 0 && EntryContent.isRemoteOnly(entry);
         return isDropped ? entry : mount.remote().readable(mount.path(node), entry);
+    }
+
+    /** Returns the handle for a new open file: the time on the ticker, or {@link #READ_ONLY}. */
+    private long handle(int flags) {
+        return (flags & OpenFlags.ACCESS_MODE) == 0 ? READ_ONLY : mount.ticker().nanos();
+    }
+
+    private void requireNoLostWrites(FuseRequest request) throws IOException {
+        if (request.longAt(0) != READ_ONLY) file(request).requireNoLostWrites(request.longAt(0));
     }
 
     private OpenInode file(FuseRequest request) throws ErrnoException {
@@ -147,12 +157,12 @@ final class FileCalls {
 
     void flush(FuseRequest request) throws IOException {
         locks.flushAndRelease(mount.nodes().get(request.node()), request.longAt(16), false);
-        file(request).requireNoLostWrites();
+        requireNoLostWrites(request);
     }
 
     void sync(FuseRequest request) throws IOException {
         file(request).commit(true);
-        file(request).requireNoLostWrites();
+        requireNoLostWrites(request);
     }
 
     void release(FuseRequest request) throws IOException {

@@ -293,8 +293,8 @@ class MountedFilesIT {
     void writesUnderALockThatWentToAnotherClientAreRejected() throws Exception {
         store("/locked", "0".getBytes(UTF_8));
         try (Mounted paused = new Mounted("paused");
-                FileChannel stale = FileChannel.open(paused.resolve("locked"), WRITE);
                 FileChannel next = FileChannel.open(mounted.resolve("locked"), WRITE)) {
+            FileChannel stale = FileChannel.open(paused.resolve("locked"), WRITE);
             FileLock lost = stale.lock(0, 1, false);
             stale.write(UTF_8.encode("1"), 0);
             stale.force(true);
@@ -308,6 +308,7 @@ class MountedFilesIT {
             stale.write(UTF_8.encode("3"), 0);
             assertThatThrownBy(() -> stale.force(true)).isInstanceOf(IOException.class);
             assertThatThrownBy(lost::release).isInstanceOf(IOException.class);
+            assertThat(Files.readString(paused.resolve("locked"))).isEqualTo("2");
             assertThatThrownBy(() -> stale.force(true))
                     .as("the discarded writes are reported")
                     .isInstanceOf(IOException.class);
@@ -317,6 +318,7 @@ class MountedFilesIT {
                 again.lock(1, 1, false);
                 again.write(UTF_8.encode("4"), 1);
             }
+            assertThatThrownBy(stale::close).isInstanceOf(IOException.class);
         }
         assertThat(content("/locked")).isEqualTo("24");
     }
@@ -404,7 +406,8 @@ class MountedFilesIT {
         store("/late", "0".getBytes(UTF_8));
         try (Mounted first = new Mounted("late")) {
             FileChannel file = FileChannel.open(first.resolve("late"), APPEND);
-            file.write(ByteBuffer.wrap("A".getBytes(UTF_8)));
+            // More than the uploads that may be in flight, so that the spooled change has chunks.
+            file.write(UTF_8.encode("A".repeat(7 << 20)));
             first.disconnect();
             assertThatThrownBy(file::close).isInstanceOf(IOException.class);
             Await.until("a retry is recorded", Await.MAX_TIMEOUT, () -> {
@@ -422,6 +425,6 @@ class MountedFilesIT {
         }
         assertThat(content("/late")).isEqualTo("0b");
         assertThat(content("/" + other.list("/", "late.unstored-").next().getName()))
-                .endsWith("A");
+                .isEqualTo("\0" + "A".repeat(7 << 20));
     }
 }

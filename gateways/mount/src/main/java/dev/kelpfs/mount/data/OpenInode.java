@@ -22,6 +22,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -61,8 +62,8 @@ public final class OpenInode {
     /** Whether the spool may hold the uncommitted changes, so that it must learn of every attempt to commit them. */
     private boolean isSpooled;
 
-    /** Whether writes were discarded, and no close or fsync has reported that yet. */
-    private volatile boolean hasLostWrites;
+    /** When writes were last given up, on the ticker. */
+    private volatile OptionalLong lostWritesNanos = OptionalLong.empty();
 
     /** The file's current record in the node log. */
     private @Nullable KnownNode recorded;
@@ -286,10 +287,14 @@ public final class OpenInode {
         });
     }
 
-    /** Fails once after writes were discarded, because applications ignore the result of an unlock. */
-    public void requireNoLostWrites() throws IOException {
-        if (!hasLostWrites) return;
-        hasLostWrites = false;
+    /**
+     * Fails if writes were given up since a handle was opened, because applications ignore the result of an unlock.
+     *
+     * @param openedNanos when it was opened, on the ticker
+     */
+    public void requireNoLostWrites(long openedNanos) throws IOException {
+        OptionalLong lost = lostWritesNanos;
+        if (lost.isEmpty() || lost.getAsLong() - openedNanos < 0) return;
         throw new ErrnoException(Errno.EIO, "earlier writes were discarded");
     }
 
@@ -382,8 +387,8 @@ public final class OpenInode {
             } else {
                 LOG.error("the uncommitted writes to {} were rejected and are discarded", dataPath());
                 file.discardChanges();
-                hasLostWrites = true;
             }
+            lostWritesNanos = OptionalLong.of(mount.ticker().nanos());
             node.setContentStamp(0);
             node.expire(mount.ticker().nanos());
             mount.contentReplaced().accept(node);

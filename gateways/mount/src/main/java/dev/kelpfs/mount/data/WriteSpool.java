@@ -3,27 +3,34 @@ package dev.kelpfs.mount.data;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.kelpfs.core.EpochNanos;
+import dev.kelpfs.core.FileId;
 import dev.kelpfs.disk.Disk;
 import dev.kelpfs.disk.DiskFile;
+import dev.kelpfs.entry.ChunkIds;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.EntryPathException;
+import dev.kelpfs.filerclient.FilerException;
 import dev.kelpfs.filerclient.FilerException.Doubt;
 import dev.kelpfs.fs.FilerFiles;
 import dev.kelpfs.fs.OpenFile;
 import dev.kelpfs.mount.filer.AttributeMapping;
 import dev.kelpfs.mount.filer.Failures;
 import dev.kelpfs.wire.filer.Entry;
+import dev.kelpfs.wire.filer.FileChunk;
 import dev.kelpfs.wire.kelp.ChangeId;
 import dev.kelpfs.wire.kelp.ContentPiece;
 import dev.kelpfs.wire.kelp.EntryModification;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -236,21 +243,43 @@ public final class WriteSpool {
                 && last == Outcome.NOT_COMMITTED
                 && stamp != REJECTED
                 && change.getContentDigest().isEmpty();
-        boolean isApplicable = remote.find(path)
-                .filter(now -> AttributeMapping.inode(now) == change.getInode())
+        Optional<Entry> current = remote.find(path);
+        if (last == Outcome.FORGOTTEN && current.isPresent() && sharesChunk(current.get(), change)) return;
+        boolean isApplicable = current.filter(now -> AttributeMapping.inode(now) == change.getInode())
                 .filter(now -> ContentStamp.of(now) == stamp || suitsAny)
                 .isPresent();
         if (isApplicable)
             remote.modify(path, withChunks(change, path).setDurable(true).setId(beginAttempt(file)));
-        else storeConflictCopy(change);
+        else storeConflictCopy(last == Outcome.FORGOTTEN ? withOwnChunks(change, path) : change);
         LOG.info("committed the spooled writes to {}", path);
     }
 
+    private boolean sharesChunk(Entry file, EntryModification change) throws IOException {
+        Set<Optional<FileId>> used = new HashSet<>();
+        remote.client().data().visitChunks(file, chunk -> used.add(ChunkIds.of(chunk)));
+        return change.getChunksList().stream().anyMatch(chunk -> used.contains(ChunkIds.of(chunk)));
+    }
+
+    /** Copies the chunks of a change that may have been committed, because another file may reference them. */
+    private EntryModification withOwnChunks(EntryModification change, EntryPath path) throws IOException {
+        EntryModification.Builder copy = change.toBuilder().clearChunks();
+        for (FileChunk chunk : change.getChunksList()) {
+            if (!remote.client().data().isStored(ChunkIds.of(chunk).orElseThrow()))
+                throw new FilerException(
+                        FilerException.Reason.NOT_FOUND, "the spooled data of " + path + " was deleted");
+            try (InputStream in = remote.open(List.of(chunk), chunk.getOffset(), chunk.getSize())) {
+                copy.addChunks(
+                        remote.storeChunk(path, in.readAllBytes(), writes.data().at(chunk.getOffset())));
+            }
+        }
+        return copy.build();
+    }
+
     private void storeConflictCopy(EntryModification change) throws IOException {
-        EntryPath path =
-                EntryPath.parseStored(change.getPath() + ".unstored-" + Long.toUnsignedString(change.getInode(), 36));
+        EntryPath path = EntryPath.parseStored(
+                change.getPath() + ".unstored-" + Long.toUnsignedString(change.getInode() ^ change.getChangedNs(), 36));
         Entry.Builder created = Entry.newBuilder();
-        created.getAttributesBuilder().setFileMode(0600).setInode(change.getInode() ^ 1);
+        created.getAttributesBuilder().setFileMode(0600).setInode(random.nextLong(2, Long.MAX_VALUE));
         remote.create(path, created.build());
         remote.modify(
                 path,
