@@ -27,7 +27,7 @@ class TroubleshootingTest {
     /** Matches server sources. Libraries and tools report directly to their caller. */
     private static final Pattern SERVERS = Pattern.compile(
             "(base/(core|disk|flags|http|content|rpc|serving)|blob/(storage|volume|master|consensus|repair)"
-                    + "|files/(?!chunks|entry|filer-client)[^/]+|gateways/(?!hadoop)[^/]+|tools/cli)"
+                    + "|files/(?!chunks|entry|filer-client|nio)[^/]+|gateways/(?!hadoop)[^/]+|tools/cli)"
                     + "/src/main/java/dev/kelpfs/(?!cli/(?!server/|configuration/|mount/)).*\\.java");
     /** Matches rejections of an invalid request or flag, whose message goes to the caller, who has the context. */
     private static final Pattern CALLER_ERRORS =
