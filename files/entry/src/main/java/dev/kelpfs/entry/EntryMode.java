@@ -26,11 +26,6 @@ public final class EntryMode {
         return (entry.getAttributes().getFileMode() & DIRECTORY) != 0;
     }
 
-    /** Returns whether the entry is neither a directory, a symbolic link nor a special file. */
-    public static boolean isRegularFile(Entry entry) {
-        return kind(entry.getAttributes().getFileMode()) == '-';
-    }
-
     /** Returns whether the entry is a file with content, rather than a directory, link or special file. */
     public static boolean isRegular(Entry entry) {
         return kind(entry.getAttributes().getFileMode()) == '-';

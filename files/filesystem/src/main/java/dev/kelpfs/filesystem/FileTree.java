@@ -5,6 +5,7 @@ import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.content.ContentSource;
+import dev.kelpfs.content.InMemoryContent;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.fs.Changes.Step;
@@ -69,6 +70,8 @@ public interface FileTree extends FileApi, EntryLookup {
 
     /** Returns a chunked file's content for use as a response body. It fails now if a key is unavailable. */
     default ContentSource content(Entry file) throws IOException {
+        if (!file.getContent().isEmpty())
+            return new InMemoryContent(file.getContent().toByteArray());
         long bytes = EntryContent.size(file);
         if (!EntryContent.isEncryptedByGateway(file)) return content(file.getChunksList(), bytes);
         List<KeyRange> keys = keys(file, 0, bytes);

@@ -10,7 +10,8 @@ public final class EncryptedContentException extends IOException {
     /** The message without the path. */
     public static final String REASON = "encrypted with a customer's key (SSE-C) and only readable through S3";
 
-    EncryptedContentException(EntryPath path) {
+    /** Creates the exception for a file. */
+    public EncryptedContentException(EntryPath path) {
         super(path + " is " + REASON);
     }
 }

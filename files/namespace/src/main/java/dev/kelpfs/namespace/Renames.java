@@ -61,7 +61,10 @@ final class Renames {
             throw new NamespaceException(
                     EntryMode.isDirectory(target.get()) ? Reason.IS_DIRECTORY : Reason.IS_FILE, to);
         }
-        if (!change.entries.isEmpty(to)) throw new NamespaceException(Reason.NOT_EMPTY, to);
+        // A directory that has data is also an object, which the move would destroy.
+        boolean isObject = target.filter(entry -> EntryMode.isDirectory(entry) && entry.getChunksCount() > 0)
+                .isPresent();
+        if (isObject || !change.entries.isEmpty(to)) throw new NamespaceException(Reason.NOT_EMPTY, to);
         // Only expired entries can remain at the destination.
         deletes.clear(change, to, false, origin);
         deletes.delete(change, to, DeleteOptions.DEFAULT.from(origin));

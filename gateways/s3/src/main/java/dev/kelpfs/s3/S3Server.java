@@ -485,7 +485,7 @@ public final class S3Server implements AutoCloseable {
                 entry(
                         S3Operation.COPY_OBJECT,
                         expiration.addTo(new CopyHandler(tree, writer, attributes, encryption)::handle)),
-                entry(S3Operation.RENAME_OBJECT, new RenameHandler(tree)::handle),
+                entry(S3Operation.RENAME_OBJECT, new RenameHandler(tree, writer, encryption)::handle),
                 entry(S3Operation.RESTORE_OBJECT, new RestoreHandler(tree)::handle),
                 entry(
                         S3Operation.POST_OBJECT,

@@ -3,6 +3,7 @@ package dev.kelpfs.webdav;
 import dev.kelpfs.client.KelpException;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filerclient.FilerException;
+import dev.kelpfs.fs.EncryptedContentException;
 import dev.kelpfs.http.BlockingHandler;
 import dev.kelpfs.http.HttpException;
 import dev.kelpfs.http.Request;
@@ -53,6 +54,8 @@ final class DavHandler implements BlockingHandler {
             });
         } catch (FilerException e) {
             throw toHttpException(e);
+        } catch (EncryptedContentException e) {
+            throw new HttpException(403, String.valueOf(e.getMessage()));
         } catch (KelpException e) {
             throw storageError(e);
         } catch (UncheckedIOException e) {

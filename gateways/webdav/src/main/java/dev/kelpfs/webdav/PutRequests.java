@@ -48,7 +48,7 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
                     requireReplaceable(call, current);
                     isNew[0] = current.isEmpty();
                     Entry.Builder entry = NewEntries.of(FILE_MODE, tree.clock().instant());
-                    current.filter(EntryMode::isRegularFile).ifPresent(old -> inherit(old, entry));
+                    current.filter(EntryMode::isRegular).ifPresent(old -> inherit(old, entry));
                     entry.getAttributesBuilder().setMime(type);
                     modified.ifPresent(seconds ->
                             entry.getAttributesBuilder().setMtime(seconds).setMtimeNs(0));
@@ -70,16 +70,22 @@ record PutRequests(DavTree tree, WebDavConfig.Storage storage) {
 
     /** Keeps what belongs to a file rather than to its content: owner, permissions, other names and properties. */
     private static void inherit(Entry old, Entry.Builder entry) {
-        FuseAttributes attributes = old.getAttributes();
-        entry.setHardLinkId(old.getHardLinkId())
+        withAccessOf(old, entry)
+                .setHardLinkId(old.getHardLinkId())
                 .setHardLinkCounter(old.getHardLinkCounter())
                 .putAllExtended(DeadProperties.withExtendedAttributes(old));
+    }
+
+    /** Gives a new entry the owner and permissions of another. */
+    static Entry.Builder withAccessOf(Entry other, Entry.Builder entry) {
+        FuseAttributes attributes = other.getAttributes();
         entry.getAttributesBuilder()
                 .setUid(attributes.getUid())
                 .setGid(attributes.getGid())
                 .setUserName(attributes.getUserName())
                 .addAllGroupName(attributes.getGroupNameList());
         if (attributes.getFileMode() != 0) entry.getAttributesBuilder().setFileMode(attributes.getFileMode());
+        return entry;
     }
 
     /** Returns how to store content whose length is {@code bytes}, or unknown if that is -1. */

@@ -3,7 +3,6 @@ package dev.kelpfs.webdav;
 import dev.kelpfs.chunks.EntryContent;
 import dev.kelpfs.content.ContentHeaders;
 import dev.kelpfs.content.ContentSource;
-import dev.kelpfs.content.InMemoryContent;
 import dev.kelpfs.content.Preconditions;
 import dev.kelpfs.content.RangeResponses;
 import dev.kelpfs.content.ResponseOptions;
@@ -41,9 +40,11 @@ record Reads(DavTree tree, RangeResponses ranges) {
             case FAILED -> throw new HttpException(412, "the file has changed; its ETag is " + DavTree.tag(entry));
             case PROCEED -> {}
         }
-        requireReadable(path, entry);
+        if (EntryContent.needsCustomerKey(entry)) throw new EncryptedContentException(path);
         boolean isRead = !request.method().name().equals("HEAD");
-        ContentSource content = isRead ? content(tree, path, entry) : new NoContent(EntryContent.size(entry));
+        ContentSource content = isRead
+                ? tree.files().content(tree.files().fetch(path, entry))
+                : new NoContent(EntryContent.size(entry));
         return ranges.of(request, content, response -> {
             response.header("ETag", DavTree.tag(entry));
             ContentHeaders.lastModified(response, entry.getAttributes().getMtime());
@@ -53,19 +54,6 @@ record Reads(DavTree tree, RangeResponses ranges) {
             // web page.
             if (response.header("Content-Type").isEmpty()) response.header("Content-Type", OCTET_STREAM);
         });
-    }
-
-    static void requireReadable(EntryPath path, Entry entry) {
-        if (!EntryContent.needsCustomerKey(entry)) return;
-        throw new HttpException(403, path + " is " + EncryptedContentException.REASON);
-    }
-
-    /** Returns a file's content, fetching it first if it is in remote storage. */
-    static ContentSource content(DavTree tree, EntryPath path, Entry entry) throws IOException {
-        Entry local = tree.files().fetch(path, entry);
-        if (!local.getContent().isEmpty())
-            return new InMemoryContent(local.getContent().toByteArray());
-        return tree.files().content(local);
     }
 
     /** Placeholder that supplies only the length, for requests that do not read the content. */

@@ -212,7 +212,7 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     private void copy(DavCall call, EntryPath from, Entry source, EntryPath to, boolean isDeep) throws IOException {
         tree.requireAllowed(call, EntryMode.isDirectory(source) ? Use.MAKE_DIRECTORY : Use.WRITE, to);
         Entry copy = withoutContent(source);
-        if (EntryMode.isRegularFile(source)) {
+        if (EntryMode.isRegular(source)) {
             Entry local = tree.files().readable(from, source);
             long bytes = EntryContent.size(local);
             try (InputStream content = tree.files().open(local, 0, bytes)) {
@@ -240,10 +240,8 @@ record Transfers(DavTree tree, PutRequests uploads, RandomGenerator random) {
     /** Returns the entry of a copy. A symbolic link is copied as a link, and a special file as its like. */
     private Entry withoutContent(Entry source) {
         FuseAttributes original = source.getAttributes();
-        int mode = EntryMode.isRegularFile(source)
-                ? PutRequests.FILE_MODE
-                : EntryMode.isDirectory(source) ? Directories.MODE : original.getFileMode();
-        Entry.Builder copy = NewEntries.of(mode, tree.clock().instant());
+        Entry.Builder copy = PutRequests.withAccessOf(
+                source, NewEntries.of(original.getFileMode(), tree.clock().instant()));
         if (EntryMode.isDirectory(source))
             return copy.putAllExtended(DeadProperties.withExtendedAttributes(source))
                     .build();

@@ -164,7 +164,8 @@ final class CopyHandler {
         if (replaced.isEmpty() && EntryMode.isDirectory(source)) {
             attributes.setFileMode(attributes.getFileMode() & ~(EntryMode.DIRECTORY | EntryMode.SEARCHABLE));
         }
-        Map<String, ByteString> headers = new HashMap<>(template.getExtendedMap());
+        Map<String, ByteString> headers =
+                new HashMap<>(replaced.isPresent() ? template.getExtendedMap() : ContentAttributes.ofCopy(source));
 
         // Content-Encoding describes the data, so take it from the source even if the other headers come from the
         // replaced file.

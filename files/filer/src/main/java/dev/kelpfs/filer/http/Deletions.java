@@ -1,6 +1,7 @@
 package dev.kelpfs.filer.http;
 
 import dev.kelpfs.content.BooleanParameter;
+import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.http.HttpException;
@@ -8,6 +9,7 @@ import dev.kelpfs.http.Request;
 import dev.kelpfs.http.Response;
 import dev.kelpfs.namespace.DeleteOptions;
 import dev.kelpfs.namespace.NamespaceException;
+import dev.kelpfs.namespace.Precondition;
 import java.io.IOException;
 
 /**
@@ -25,13 +27,21 @@ final class Deletions {
     }
 
     Response delete(Request request) throws IOException {
-        EntryPath path = RequestPath.of(request).path();
+        RequestPath target = RequestPath.of(request);
+        EntryPath path = target.path();
         if (path.isRoot()) throw new HttpException(400, "cannot delete the root; delete its contents instead");
         DeleteOptions options = DeleteOptions.DEFAULT.onlyIf(RequestConditions.of(request, path));
         if (BooleanParameter.of(request, "recursive").orElse(recursiveByDefault)) options = options.recursively();
         if (BooleanParameter.of(request, "skipChunkDeletion").orElse(false)) options = options.keepingData();
         try {
-            namespace.delete(path, options);
+            // Without a trailing slash, the path names the file if there is both a file and a directory.
+            boolean isFileDeleted = !target.isDirectory()
+                    && namespace.find(path).filter(EntryMode::isDirectory).isPresent()
+                    && namespace.deleteObjectAt(path, options);
+            if (!isFileDeleted) namespace.delete(path, options);
+            else if (options.recursive())
+                namespace.delete(
+                        path, new DeleteOptions(Precondition.NONE, true, options.deletesData(), options.origin()));
             return Response.of(204);
         } catch (NamespaceException e) {
             if (e.reason() != NamespaceException.Reason.NOT_EMPTY) throw FilerErrors.of(e);

@@ -18,6 +18,7 @@ import dev.kelpfs.core.FileId;
 import dev.kelpfs.core.Ticker;
 import dev.kelpfs.entry.EntryMode;
 import dev.kelpfs.entry.EntryPath;
+import dev.kelpfs.filesystem.StoredContent;
 import dev.kelpfs.filesystem.bucket.BucketFiles;
 import dev.kelpfs.filesystem.data.LocalContent;
 import dev.kelpfs.filesystem.data.LocalVolumes;
@@ -202,13 +203,13 @@ final class FileReads {
         long bytes = EntryContent.size(entry);
         if (!inline.isEmpty() && entry.getChunksCount() == 0) return new InMemoryContent(inline.toByteArray());
         if (RemoteFiles.isRemoteOnly(entry)) {
-            return new ChunkedContent(
+            return StoredContent.of(
                     (offset, length) -> remote.open(path, entry, offset, length),
                     entry.getRemoteEntry().getRemoteSize());
         }
         ContentSource streamed;
         try {
-            streamed = new ChunkedContent(namespace.content(entry)::open, bytes);
+            streamed = StoredContent.of(namespace.content(entry), bytes);
         } catch (NamespaceException e) {
             throw FilerErrors.of(e);
         }

@@ -5,8 +5,11 @@ import dev.kelpfs.entry.EntryPath;
 import dev.kelpfs.entry.NameRange;
 import dev.kelpfs.entry.SnapshotPaths;
 import dev.kelpfs.filesystem.EntryLookup;
+import dev.kelpfs.filesystem.object.FolderEntry;
 import dev.kelpfs.filesystem.object.KeyLocation;
 import dev.kelpfs.filesystem.object.ObjectVersions;
+import dev.kelpfs.filesystem.object.PlainObjects;
+import dev.kelpfs.filesystem.object.StoredObject;
 import dev.kelpfs.filesystem.quota.BucketUsage;
 import dev.kelpfs.namespace.Changes;
 import dev.kelpfs.namespace.DeleteOptions;
@@ -218,10 +221,54 @@ final class BucketChanges implements Changes {
             throw new NamespaceException(Reason.READ_ONLY, path + " belongs to a snapshot");
         if (pending.containsKey(path) || (current.isEmpty() && view.rules().isVersioned())) return;
         if (current.filter(EntryMode::isDirectory).isPresent()) flush();
+        Optional<Entry> object = current.flatMap(Directories::objectOf);
         if (view.rules().isVersioned()) deleteDirectory(path, view, checked, mayCommit);
+        else if (object.isPresent() && !files.holdsBuckets(path)) replaceDirectory(path, object.get(), checked);
         else if (current.isEmpty() || !files.holdsBuckets(path)) stored.delete(path, checked);
         else deleteBuckets(path, checked);
         if (!options.deletesData() && !view.rules().isVersioned()) found.release(path);
+    }
+
+    /** Deletes a directory, and leaves the object of the same name in its place. */
+    private void replaceDirectory(EntryPath path, Entry object, DeleteOptions options)
+            throws NamespaceException, IOException {
+        // The object's data is in the directory's entry, and must not be deleted with it.
+        ObjectView inside = inside(path);
+        for (List<Entry> page = inside.children(path, NameRange.ALL, PAGE_ENTRIES);
+                options.recursive() && !page.isEmpty();
+                page = inside.children(path, NameRange.after(page.getLast().getName()), PAGE_ENTRIES)) {
+            for (Entry child : page) stored.delete(path.child(child.getName()), options);
+            stored.commitIfLarge();
+        }
+        stored.delete(path, options.keepingData());
+        stored.create(path, object, WriteOptions.DEFAULT.withSameContent().from(options.origin()));
+    }
+
+    /** See {@link BucketFiles#deleteObjectAt}. */
+    boolean deleteObjectAt(EntryPath directory, DeleteOptions options) throws NamespaceException, IOException {
+        ObjectView view = view(directory);
+        Optional<Entry> current = view.find(directory).filter(EntryMode::isDirectory);
+        if (current.isEmpty()) return false;
+        StoredEntries entries =
+                new StoredEntries(stored, WriteOptions.DEFAULT.from(options.origin()), true, options.deletesData());
+        if (view.rules().isVersioned()) {
+            KeyLocation location = view.rules().location(directory);
+            Optional<StoredObject> object = view.latest(location);
+            if (object.isEmpty()) return false;
+            options.precondition().check(object.map(StoredObject::entry));
+            versions.delete(
+                    entries,
+                    view.rules().settings(),
+                    location,
+                    "",
+                    parts.clock().instant());
+            return true;
+        }
+        FolderEntry folder = FolderEntry.of(current.get());
+        if (folder.object().isEmpty()) return false;
+        options.precondition().check(current);
+        PlainObjects.delete(entries, new KeyLocation(directory.parent(), directory.name()));
+        return true;
     }
 
     private void deleteFile(EntryPath path, ObjectView view, DeleteOptions options) throws IOException {
@@ -239,7 +286,11 @@ final class BucketChanges implements Changes {
         List<Entry> page = view.children(path, NameRange.ALL, options.recursive() ? PAGE_ENTRIES : 1);
         if (!options.recursive() && !page.isEmpty()) throw new NamespaceException(Reason.NOT_EMPTY, path);
         while (!page.isEmpty()) {
-            for (Entry child : page) delete(path.child(child.getName()), options, mayCommit);
+            for (Entry child : page) {
+                delete(path.child(child.getName()), options, mayCommit);
+                // A directory may have hidden an object of the same name.
+                if (EntryMode.isDirectory(child)) delete(path.child(child.getName()), options, mayCommit);
+            }
             flush();
             if (mayCommit) stored.commitIfLarge();
             page = view.children(path, NameRange.after(page.getLast().getName()), PAGE_ENTRIES);
@@ -299,10 +350,18 @@ final class BucketChanges implements Changes {
         copies.makeOrdered();
     }
 
+    /** Rejects an empty file that could not get a single byte, before it is left behind or has replaced the old content. */
+    private void requireRoomForData(BucketRules full, long freedBytes) throws IOException {
+        if (mayAbort && !parts.usage().isCounted(full.bucket())) throw new Unprepared(List.of(full));
+        parts.usage().requireOneByte(full.bucket(), full.settings().getQuota(), freedBytes);
+    }
+
     private void reserveSpace(Instant now) throws IOException {
         Map<BucketRules, Long> growth = new HashMap<>();
         for (FileChange change : pending.values()) {
-            if (change.rules().settings().getQuota() > 0) growth.merge(change.rules(), change.growth(now), Long::sum);
+            if (change.rules().settings().getQuota() <= 0) continue;
+            growth.merge(change.rules(), change.growth(now), Long::sum);
+            if (change.startsDraft()) requireRoomForData(change.rules(), -change.growth(now));
         }
         growth.values().removeIf(bytes -> bytes <= 0);
         List<BucketRules> uncounted = growth.keySet().stream()

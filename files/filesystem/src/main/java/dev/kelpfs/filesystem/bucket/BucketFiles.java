@@ -235,7 +235,10 @@ public final class BucketFiles implements EntryTree {
         Precondition isPlain = current -> {
             BucketRules rules = lockedRules(path);
             rules.requireVisible(path);
-            if (rules.isVersioned() || (current.isPresent() && holdsBuckets(path))) throw new Governed();
+            boolean isSpecial = current.isPresent()
+                    && (holdsBuckets(path)
+                            || Directories.objectOf(current.get()).isPresent());
+            if (rules.isVersioned() || isSpecial) throw new Governed();
         };
         try {
             return namespace.delete(
@@ -255,6 +258,16 @@ public final class BucketFiles implements EntryTree {
                 return before.map(_ -> FileEvents.of(path, before, Optional.empty()));
             });
         }
+    }
+
+    /**
+     * Deletes the object that has the same name as a directory, which {@link #delete} leaves in place. S3 allows both
+     * {@code a} and {@code a/b}.
+     *
+     * @return false if there is no such object
+     */
+    public boolean deleteObjectAt(EntryPath directory, DeleteOptions options) throws NamespaceException, IOException {
+        return run(List.of(directory), changes -> changes.deleteObjectAt(directory, options));
     }
 
     @Override

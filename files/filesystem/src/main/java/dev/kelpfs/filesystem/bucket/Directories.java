@@ -14,6 +14,21 @@ import java.util.Optional;
 
 /** Writes and removes the directories of a versioned bucket, which may also hold versions and be objects themselves. */
 record Directories(ObjectView view, StoredEntries stored) {
+    /** Returns the object that is stored in a directory's entry, as a file. */
+    static Optional<Entry> objectOf(Entry stored) {
+        return EntryMode.isDirectory(stored)
+                ? FolderEntry.of(stored).object().map(Directories::asFile)
+                : Optional.empty();
+    }
+
+    /** Removes what an object's entry has gained by also being a directory. */
+    static Entry asFile(Entry object) {
+        Entry.Builder file = object.toBuilder().setIsDirectory(false);
+        file.getAttributesBuilder()
+                .setFileMode(file.getAttributes().getFileMode() & ~(EntryMode.DIRECTORY | EntryMode.SEARCHABLE));
+        return file.build();
+    }
+
     void put(EntryPath path, Entry directory) throws IOException {
         Optional<Entry> current = stored.find(path);
         if (current.isEmpty()) {

@@ -236,6 +236,11 @@ final class FileChange {
         return extendsEmpty ? ObjectKeys.settingOf(file) : ObjectKeys.bucketDefault(rules.settings());
     }
 
+    /** Returns whether a writer is about to fill the file, which it has just created or emptied. */
+    boolean startsDraft() {
+        return plan == Plan.CONTENT && draft.staysOpen() && BucketUsage.size(sent.orElseThrow()) == 0;
+    }
+
     /** Returns by how many bytes the bucket grows. */
     long growth(Instant now) {
         if (plan == Plan.ATTRIBUTES) return 0;

@@ -40,15 +40,12 @@ record ObjectView(EntryLookup entries, ObjectVersions versions, BucketRules rule
     }
 
     private Entry show(EntryPath path, StoredObject version) {
-        Entry.Builder file = version.entry().toBuilder()
+        // A null version can live in the entry of a deleted directory.
+        Entry entry = EntryMode.isDirectory(version.entry()) ? Directories.asFile(version.entry()) : version.entry();
+        Entry.Builder file = entry.toBuilder()
                 .setName(path.name())
                 .removeExtended(WriteAttributes.DRAFT)
                 .removeExtended(VersionFolder.NONCURRENT_SINCE);
-        // A null version can live in the entry of a deleted directory.
-        if (EntryMode.isDirectory(version.entry())) {
-            int mode = file.getAttributes().getFileMode() & ~(EntryMode.DIRECTORY | EntryMode.SEARCHABLE);
-            file.setIsDirectory(false).getAttributesBuilder().setFileMode(mode);
-        }
         if (isRetained(version)) file.putExtended(WriteAttributes.RETAINED, ByteString.EMPTY);
         return file.build();
     }

@@ -141,6 +141,20 @@ public final class BucketUsage {
         return reservation;
     }
 
+    /**
+     * Checks that a bucket has any room left once some of its bytes are freed.
+     *
+     * @throws ObjectException QUOTA_EXCEEDED if it has none
+     */
+    public synchronized void requireOneByte(EntryPath bucket, long quota, long freedBytes) throws IOException {
+        Reservation reservation = reserve(bucket, quota, freedBytes);
+        try {
+            reservation.grow(1);
+        } finally {
+            reservation.release();
+        }
+    }
+
     /** Returns whether a bucket's size is known, so that {@link #require} will not scan it. */
     public synchronized boolean isCounted(EntryPath bucket) {
         return buckets.containsKey(bucket);

@@ -54,6 +54,14 @@ public final class Encryption {
         return keys.forObject(setting.build(), bucket.getName(), context);
     }
 
+    /** Returns the encryption for an object's content under another key of its bucket: as before, or else the default. */
+    public ContentEncryption forMove(Entry object, Entry bucket) throws IOException {
+        return keys.forObject(
+                ObjectKeys.isPlain(object) ? ObjectKeys.bucketDefault(bucket) : ObjectKeys.settingOf(object),
+                bucket.getName(),
+                EncryptionContext.NONE);
+    }
+
     /**
      * Checks that the named key can be used to encrypt objects.
      *

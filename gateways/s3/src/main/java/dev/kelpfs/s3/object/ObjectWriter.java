@@ -1,6 +1,7 @@
 package dev.kelpfs.s3.object;
 
 import com.google.protobuf.ByteString;
+import dev.kelpfs.chunks.ContentCommit;
 import dev.kelpfs.chunks.WriteSpec;
 import dev.kelpfs.chunks.WrittenContent;
 import dev.kelpfs.core.Md5;
@@ -87,6 +88,27 @@ public final class ObjectWriter {
                         .putAllExtended(stored.attributes())
                         .build(),
                 entry -> commit(address, entry, check));
+    }
+
+    /**
+     * Stores a stream for an object, and lets the caller commit its entry together with other changes.
+     *
+     * @param commit receives the entry, without any attributes other than the ETag and those for encryption
+     */
+    <T> T write(
+            ObjectAddress address,
+            InputStream content,
+            WriteSpec spec,
+            ContentEncryption encryption,
+            ContentCommit.Step<Entry, T, IOException> commit)
+            throws IOException {
+        return encryption.write(
+                objects.files(),
+                objects.path(address),
+                content,
+                spec,
+                stored -> entry(stored.written(), spec.mime(), stored.attributes()),
+                commit);
     }
 
     private Entry entry(WrittenContent written, String mime, Map<String, ByteString> attributes) {
